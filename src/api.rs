@@ -126,9 +126,9 @@ pub fn promises(brief: &Brief, today: Option<Date>) -> Vec<Promise> {
     let assessed = assessment::of(brief, today);
     let public = assessed.promises().all().iter().map(|promise| Promise {
         id: promise.id.clone(),
-        text: promise.text.clone(),
+        text: promise.text.to_string(),
         state: promise.state,
-        evidence: promise.reason(),
+        evidence: promise.reason().into_string(),
         findings: promise.findings.iter().map(rules::FindingSummary::text).collect_vec(),
         waits_for: promise.waits_for.iter().map(ToString::to_string).collect_vec(),
     });

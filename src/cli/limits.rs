@@ -6,11 +6,11 @@ use crate::evaluation::assessment::tables::limits::{Limit, Limits};
 use crate::evaluation::numbers::checks::live::values_at_peak;
 use crate::evaluation::numbers::checks::worksheet;
 use crate::model::system::System;
-use crate::text::capital;
+use crate::text::{Phrase, capital};
 
 /// The lines below the name of a limit, each with its label.
 pub(super) fn details(w: &System<'_>, limits: &Limits, row: &Limit) -> Vec<(String, String)> {
-    let [need, limit] = row.sides.clone();
+    let [need, limit] = row.sides.clone().map(Phrase::into_string);
     let mut all =
         vec![("needs".to_owned(), need), ("has".to_owned(), limit), ("reached at".to_owned(), row.threshold.clone())];
     if let Some(check) = worksheet(w).checks.iter().find(|check| check.at == row.at) {
@@ -22,7 +22,7 @@ pub(super) fn details(w: &System<'_>, limits: &Limits, row: &Limit) -> Vec<(Stri
     for (variant, cell) in limits.variants.iter().zip(&row.in_variants).filter(|(_, cell)| !cell.text.is_empty()) {
         all.push(match &variant.option {
             Some(name) => ("option".to_owned(), format!("{name}: {}", cell.text)),
-            None => ("changed".to_owned(), cell.text.clone()),
+            None => ("changed".to_owned(), cell.text.to_string()),
         });
     }
     all.retain(|(_, text)| !text.is_empty());

@@ -89,13 +89,13 @@ impl<'a> Argument<'a> {
     pub fn new(design: &'a Design<'a>) -> Self {
         let w = design.system();
         let risks = design.risks().iter().map(|risk| {
-            let (lead, headline) = (risk.lead(), typeset(w, &risk.headline(w)));
+            let (lead, headline) = (risk.lead(), typeset(w, risk.headline(w)));
             let promise = design.promises().broken_by(lead.rule.id, &lead.at).next();
             let words = RiskText {
                 consequence: consequence(w, risk),
                 requirement: promise.map_or_else(String::new, |promise| typeset(w, &promise.text)),
                 question: format!("Is it acceptable that {headline}?"),
-                task: risk.fix.as_ref().map_or_else(String::new, |fix| task(w, fix)),
+                task: risk.fix.as_ref().map_or_else(String::new, |fix| task(w, risk, fix)),
                 headline,
             };
             let claims =
@@ -103,9 +103,9 @@ impl<'a> Argument<'a> {
             let kind = if lead.grade() == Grade::Error { Kind::Error } else { Kind::Warning };
             Risk { kind, words, findings: risk.findings.iter().collect_vec(), claims: claims.collect_vec() }
         });
-        let fix = design.risks().first().and_then(|risk| risk.fix.as_ref()).map(|fix| {
-            let effect = fix.text.split_once("; ").map_or_else(String::new, |(_, effect)| typeset(w, effect));
-            Fix { text: task(w, fix), edits: fix.edits.clone(), touches: fix.touches, effect }
+        let fix = design.risks().first().and_then(|risk| Some((risk, risk.fix.as_ref()?))).map(|(risk, fix)| {
+            let effect = typeset(w, risk.words_of(fix).price);
+            Fix { text: task(w, risk, fix), edits: fix.edits.clone(), touches: fix.touches, effect }
         });
         let (before, options) = (design.keys(), design.options().clone());
         Self { design, before, risks: risks.collect_vec(), fixes: Vec::from_iter(fix), inputs: inputs(design), options }

@@ -3,10 +3,12 @@
 pub(crate) mod clip;
 pub mod diff;
 pub(crate) mod markdown;
+mod phrase;
 
 use std::fmt::Display;
 
 pub(crate) use dsbench_core::text::number;
+pub(crate) use phrase::{Detail, Joined, Mark, Named, Path, Phrase, phrase, write_marked};
 
 /// The plural of a noun, or of the last word of a phrase: "calls", "retries", "fixes".
 pub(crate) fn plural(noun: &str) -> String {
@@ -43,45 +45,19 @@ fn is_one(n: impl Display) -> bool {
     n.to_string() == "1"
 }
 
-/// "a, b and c", with `last` as the word before the last item.
+/// [`Phrase::join`] as plain text.
 pub(crate) fn join(items: impl IntoIterator<Item = impl Display>, last: &str) -> String {
-    with_conjunction(&first_texts(items, usize::MAX).0, last)
+    Phrase::join(items, last).into_string()
 }
 
-/// "a, b and c", or like [`some_of`] if there are more than `most` items.
+/// [`Phrase::listed`] as plain text.
 pub(crate) fn listed(items: impl IntoIterator<Item = impl Display>, most: usize) -> String {
-    let (named, more) = first_texts(items, most);
-    if more > 0 { with_count(&named, more) } else { with_conjunction(&named, "and") }
+    Phrase::listed(items, most).into_string()
 }
 
-/// "a, b, c and 4 more": names at most `most` items, and counts the rest.
+/// [`Phrase::some_of`] as plain text.
 pub(crate) fn some_of(items: impl IntoIterator<Item = impl Display>, most: usize) -> String {
-    let (named, more) = first_texts(items, most);
-    with_count(&named, more)
-}
-
-/// The texts of at most `most` items, and the number of the others.
-fn first_texts(items: impl IntoIterator<Item = impl Display>, most: usize) -> (Vec<String>, usize) {
-    let (mut named, mut more) = (Vec::new(), 0);
-    for item in items {
-        if named.len() < most {
-            named.push(item.to_string());
-        } else {
-            more += 1;
-        }
-    }
-    (named, more)
-}
-
-fn with_conjunction(named: &[String], conjunction: &str) -> String {
-    match named {
-        [first @ .., last] if !first.is_empty() => format!("{} {conjunction} {last}", first.join(", ")),
-        all => all.concat(),
-    }
-}
-
-fn with_count(named: &[String], more: usize) -> String {
-    if more == 0 { named.join(", ") } else { format!("{} and {more} more", named.join(", ")) }
+    Phrase::some_of(items, most).into_string()
 }
 
 /// The SHA-256 hash as 64 hexadecimal digits.

@@ -170,7 +170,8 @@ fn threads_are_held_while_their_calls_wait() {
             ("service.db.latency.p50 = '1s'; service.api.replicas = 4; limit.t.scope = 'instance'", None, ""),
             (SLOW, Some(Error), "1500 threads"),
             (&format!("{SLOW}; call.c.timeout = '500ms'"), None, ""),
-            (&format!("{SLOW}; call.c.max_concurrency = 50"), None, ""),
+            (&format!("{SLOW}; call.c.max_concurrency = 50"), Some(Open), "if calls wait while the pool of c is full"),
+            (&format!("{SLOW}; call.c.max_concurrency = 50; call.c.max_pending = 0"), None, ""),
         ],
     );
 }

@@ -68,6 +68,7 @@ mod keymap;
 mod keys;
 #[cfg(feature = "tui")]
 mod lab;
+mod laws;
 mod layers;
 mod lifecycle;
 mod limits;

@@ -101,7 +101,7 @@ impl<'a> Limit<'a> {
             r#use: clean(limit.usage),
             required: limit.is_required,
             reached_at: limit.reached_at.map(|times| rounded(times, 6)),
-            text: limit.row.sentence(),
+            text: limit.row.sentence().into_string(),
         }
     }
 }
@@ -118,7 +118,7 @@ impl<'a> Variant<'a> {
     pub fn new(variant: &'a JudgedVariant) -> Self {
         Self {
             option: variant.option.as_deref(),
-            text: variant.sentence(),
+            text: variant.sentence().into_string(),
             errors: variant.errors,
             checks: variant.sheet.checks.iter().map(Check::new).collect_vec(),
         }

@@ -31,7 +31,7 @@ impl<'a> Promise<'a> {
             entity: at.to_string(),
             text,
             state: *state,
-            evidence: promise.reason(),
+            evidence: promise.reason().into_string(),
             findings,
             findings_omitted,
             waits_for,

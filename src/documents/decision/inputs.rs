@@ -253,10 +253,7 @@ fn first_difference(design: &Design<'_>, before: &Verdict, tried: &Judged<'_>) -
     let new = tried.findings().open.iter().find(|k| decides(k) && !before.iter().any(|b| same(b, k)));
     let gone = before.iter().find(|b| !tried.findings().open.iter().any(|k| same(b, k)));
     let (key, appears) = new.map(|k| (k, true)).or_else(|| gone.map(|k| (k, false)))?;
-    Some(VerdictChange {
-        headline: typeset(design.system(), &key.rule.headline_for(&key.at, design.system())),
-        appears,
-    })
+    Some(VerdictChange { headline: typeset(design.system(), key.rule.headline_for(&key.at, design.system())), appears })
 }
 
 fn turning_point(

@@ -152,7 +152,9 @@ fn compared(design: &Design<'_>, data: &DatasetView<'_>) -> Option<Options> {
             None => String::new(),
         };
         let known = tried.iter().find(|(v, _)| v.edits == fix.edits).map(|(_, row)| row.clone());
-        if let Some(mut row) = known.or_else(|| compare.variant(data, None, &fix.edits, &task(design.system(), fix))) {
+        if let Some(mut row) =
+            known.or_else(|| compare.variant(data, None, &fix.edits, &task(design.system(), &design.risks()[0], fix)))
+        {
             row.assessment = format!("recommended{condition}");
             rows.push(row);
         }

@@ -24,7 +24,7 @@ fn named_gaps(findings: &FindingSummaries) -> String {
     if paths.len() + others.len() > NAMED {
         return String::new();
     }
-    let fields = (!paths.is_empty()).then(|| fields_in_words(&paths));
+    let fields = (!paths.is_empty()).then(|| fields_in_words(&paths).into_string());
     format!(": {}", fields.into_iter().chain(titles).collect_vec().join("; "))
 }
 

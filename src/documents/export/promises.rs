@@ -4,9 +4,10 @@ use super::block::Table;
 use crate::collect::CollectVec;
 use crate::documents::decision::prose::typeset;
 use crate::evaluation::promises::{Promise, Promises, State};
+use crate::text::Phrase;
 
 /// The promises with their states and their `reason`.
-pub(super) fn table<'a>(promises: impl Iterator<Item = &'a Promise>, reason: fn(&Promise) -> String) -> Table {
+pub(super) fn table<'a>(promises: impl Iterator<Item = &'a Promise>, reason: fn(&Promise) -> Phrase) -> Table {
     let mut table = Table::new(&["Promise", "State", "Evidence"]);
     for promise in promises {
         let state = promise.state.words();

@@ -97,12 +97,11 @@ pub struct Outcome {
 pub fn summary(facts: &Assessment) -> Vec<(Vec<String>, Consequence)> {
     let short = |row: &super::failures::Row| {
         let effect = &row.effect;
-        let data = if effect.is_harmful && !effect.data.starts_with("no loss") {
-            format!("; {}", effect.data)
-        } else {
-            String::new()
-        };
-        (row.failures.clone(), Consequence { text: format!("{}{data}", effect.users), harmful: effect.is_harmful })
+        let data = if row.harms.is_empty() { String::new() } else { format!("; {}", effect.data) };
+        (
+            row.failures.iter().map(ToString::to_string).collect_vec(),
+            Consequence { text: format!("{}{data}", effect.users), harmful: effect.is_harmful },
+        )
     };
     facts.failures().iter().map(short).collect_vec()
 }
@@ -118,7 +117,7 @@ pub(crate) fn outcome_of(w: &System<'_>, figures: &[Figure], lost: &[Loss]) -> O
     let result = served(w, &world);
     let mut note = |harmful, text| all.push(Consequence { text, harmful });
     for text in users::failing(w, &world, &result) {
-        note(true, text);
+        note(true, text.into_string());
     }
     // The utilisation of services has its own line.
     let is_listed = |limit: &&Limit| {
@@ -128,7 +127,12 @@ pub(crate) fn outcome_of(w: &System<'_>, figures: &[Figure], lost: &[Loss]) -> O
         .limits
         .iter()
         .filter(|limit| !limit.is_needed && result.state.conditions[limit.part].stop == Some(Stop::NoInstance));
-    result.deciding().into_iter().filter(is_listed).chain(stopped).for_each(|limit| note(true, limit.text(w)));
+    result
+        .deciding()
+        .into_iter()
+        .filter(is_listed)
+        .chain(stopped)
+        .for_each(|limit| note(true, limit.text(w).into_string()));
     for d in w.datasets().filter(|d| parts.iter().any(|part| part.is_place() || *part == Part::Leader(*d.id))) {
         describe_replicas(&d, figures, &parts, &mut note);
     }
@@ -214,7 +218,7 @@ fn describe_replicas(d: &DatasetView<'_>, figures: &[Figure], lost: &[Part], not
     };
     let (left, total) = (replicas.left(), replicas.total());
     if let Writes::Stop { text, field: "replication.failover.arbiter_placement", .. } = &outcome.writes {
-        return note(true, text.clone());
+        return note(true, text.to_string());
     }
     if left == total {
         return;

@@ -97,7 +97,7 @@ impl questions::Missing for Assessment {
                 let all = format!("{}.", crate::text::count(found.summary.phases.len(), "phase"));
                 let words: Vec<String> = std::iter::once(all)
                     .chain(found.at_risk)
-                    .chain(found.summary.sentences())
+                    .chain(found.summary.sentences().into_iter().map(crate::text::Phrase::into_string))
                     .take(2)
                     .chain(found.notes)
                     .collect_vec();

@@ -1,8 +1,8 @@
 //! The few answers that can change the result most, each as a question with the value that decides it.
 
 use super::risks::Risk;
-use super::tables::calls::{CallRow, calls};
-use super::tables::{NOT_STATED, error_budget};
+use super::tables::calls::{CallRow, Repeat, calls};
+use super::tables::error_budget;
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::sizing::{Resource, Row, Subject, Verdict, Weight, sizing};
 use crate::evaluation::rules::wording::question_for;
@@ -15,7 +15,7 @@ const MOST: usize = 5;
 const LARGE_BYTES: f64 = 10e12;
 
 /// Each question ends without a full stop. Those about data come first.
-pub(crate) fn open_questions(w: &System<'_>, findings: &[Finding], risks: &[Risk]) -> Vec<String> {
+pub(crate) fn open_questions(w: &System<'_>, findings: &[Finding], risks: &[Risk]) -> Vec<Phrase> {
     let is_asked = |finding: &&Finding| finding.grade() == Grade::Open && is_worth_asking(w, finding, risks);
     let (of_data, others): (Vec<_>, Vec<_>) =
         by_rule(findings.iter().filter(is_asked)).into_iter().partition(|group| group[0].rule.concern == Concern::Data);
@@ -58,7 +58,7 @@ fn is_worth_asking(w: &System<'_>, finding: &Finding, risks: &[Risk]) -> bool {
     !is_of_product && !is_in_risk && !fields.iter().any(is_of_author)
 }
 
-fn hot_partition(w: &System<'_>, risks: &[Risk]) -> Option<String> {
+fn hot_partition(w: &System<'_>, risks: &[Risk]) -> Option<Phrase> {
     let rows = &sizing(w).rows;
     let hot = rows.iter().find(|row| row.resource == Resource::Partition && row.is_risk)?;
     let number = 1 + risks
@@ -73,11 +73,11 @@ fn hot_partition(w: &System<'_>, risks: &[Risk]) -> Option<String> {
         (other.at, other.resource) == (row.at, row.resource) && (busiest.is_none() || other.subject == row.subject)
     });
     let load = row.measure.show(row.measure.at_least(alike.filter_map(|other| other.need).sum()));
-    Some(format!("Can one {unit} of {} handle {load}? If so, risk {number} does no harm", row.name()))
+    Some(phrase!("Can one {unit} of {} handle {load}? If so, risk {number} does no harm", row.name()))
 }
 
 /// A stated hit ratio that lowers no load, because the brief does not say whose.
-fn cache_without_store(w: &System<'_>) -> Option<String> {
+fn cache_without_store(w: &System<'_>) -> Option<Phrase> {
     w.caches().filter(|cache| cache.stated().hit_ratio().is_some()).find_map(|cache| {
         let is_in_service = cache.stated().on().as_ref().map(|on| w.service(on).is_some());
         let is_implied = cache.backing().is_some_and(|backing| backing.calls.is_empty());
@@ -86,23 +86,23 @@ fn cache_without_store(w: &System<'_>) -> Option<String> {
             Some(true) if cache.stated().store().is_none() && !is_implied => ("store is behind", "store"),
             _ => return None,
         };
-        Some(format!("Which {question} {}? Until its `{field}` says so, its hits lower no load", cache.id))
+        Some(phrase!("Which {question} {}? Until its `{field}` says so, its hits lower no load", cache.id))
     })
 }
 
 /// A cache whose misses go to another cache. That is rare, and authors often mean the place where it runs.
-fn second_cache(w: &System<'_>) -> Option<String> {
+fn second_cache(w: &System<'_>) -> Option<Phrase> {
     let (cache, store) = w
         .caches()
         .find_map(|cache| Some((*cache.id, w.dataset(cache.named_store()?).filter(DatasetView::is_cache)?)))?;
-    Some(format!(
+    Some(phrase!(
         "Is {cache} a second cache, in front of {0}? All loads assume so. If it runs on {0}, its `store` has to name the database",
         store.id
     ))
 }
 
 /// A stated supply that falls short in a case which the brief does not promise to tolerate, such as an empty cache.
-fn shortage(w: &System<'_>, risks: &[Risk]) -> Option<String> {
+fn shortage(w: &System<'_>, risks: &[Risk]) -> Option<Phrase> {
     let mut findings = risks.iter().flat_map(|risk| &risk.findings);
     findings.all(|finding| finding.rule.topic != Topic::ColdCache).then_some(())?;
     let is_short = |row: &&Row| {
@@ -113,7 +113,7 @@ fn shortage(w: &System<'_>, risks: &[Risk]) -> Option<String> {
             && !row.levels_peak()
     };
     let row = sizing(w).rows.iter().find(is_short)?;
-    Some(format!(
+    Some(phrase!(
         "Does {} have to carry more than its {}? {}",
         row.name(),
         row.cells()[2],
@@ -122,12 +122,13 @@ fn shortage(w: &System<'_>, risks: &[Risk]) -> Option<String> {
 }
 
 /// A write with several attempts that is not known to be safe, where no risk says so yet.
-fn repeated_write(w: &System<'_>, risks: &[Risk]) -> Option<String> {
+fn repeated_write(w: &System<'_>, risks: &[Risk]) -> Option<Phrase> {
     let is_told = |at: &FieldRef| {
         risks.iter().any(|risk| risk.concerns(at, |finding| finding.rule.breaks.contains(&PromiseKind::Once)))
     };
-    let is_doubtful =
-        |row: &CallRow| matches!(&*row.is_safe, "no" | NOT_STATED) && row.remark.is_empty() && !is_told(&row.at);
+    let is_doubtful = |row: &CallRow| {
+        matches!(row.repeat, Repeat::Unsafe | Repeat::NotStated) && row.remark.is_empty() && !is_told(&row.at)
+    };
     let writes = w
         .workloads()
         .any(|x| x.stated().mix().as_ref().is_none_or(|mix| mix.read.is_none_or(|reads| reads.get() < 1.0)));
@@ -146,27 +147,27 @@ fn repeated_write(w: &System<'_>, risks: &[Risk]) -> Option<String> {
     };
     let rows: Vec<&CallRow> =
         calls(w).iter().filter(|row| writes && is_doubtful(row) && retries(row) && !is_covered(row)).collect_vec();
-    if let Some(row) = rows.iter().find(|row| row.is_safe == "no") {
-        return Some(format!(
+    if let Some(row) = rows.iter().find(|row| row.repeat == Repeat::Unsafe) {
+        return Some(phrase!(
             "Does {} retry after a timeout? It is not safe to repeat, so each retry could take effect again",
             row.at.name()
         ));
     }
-    let names = crate::text::listed(rows.iter().map(|row| row.at.name()), 3);
+    let names = Phrase::listed(rows.iter().map(|row| row.at.name()), 3);
     (!rows.is_empty()).then(|| {
-        format!(
+        phrase!(
             "Are the calls over {names} safe to repeat? If they write, each retry after a timeout can take effect again"
         )
     })
 }
 
 /// A move between two databases, whose differences no comparison of rows shows.
-fn other_database(w: &System<'_>) -> Option<String> {
+fn other_database(w: &System<'_>) -> Option<Phrase> {
     let file = w.written().as_filed();
     file.r#move.values().find_map(|own| {
         let [from, to] = [&own.from, &own.to].map(|end| file.dataset.get(&end.as_ref()?.id)?.database());
         let (from, to) = from.zip(to).filter(|(from, to)| from != to && !to.carries_messages())?;
-        Some(format!(
+        Some(phrase!(
             "Are the schema and all queries tested on {}? Types, sort order and isolation can differ from {}",
             to.title(),
             from.title()
@@ -175,30 +176,30 @@ fn other_database(w: &System<'_>) -> Option<String> {
 }
 
 /// The pause of a move, unless its length is stated.
-fn pause(w: &System<'_>) -> Option<String> {
+fn pause(w: &System<'_>) -> Option<Phrase> {
     let (id, _) = w
         .written()
         .as_filed()
         .phase
         .iter()
         .find(|(_, phase)| phase.kind == Some(PhaseKind::PauseWrites) && phase.bake.is_none())?;
-    let budget = error_budget(w).map_or_else(String::new, |(allowed, window)| {
-        format!(", and the error budget is {}", show_ms(allowed * window))
+    let budget = error_budget(w).map_or_else(Phrase::new, |(allowed, window)| {
+        phrase!(", and the error budget is {}", show_ms(allowed * window))
     });
-    Some(format!(
+    Some(phrase!(
         "How long do writes pause from the phase {id} until the switch? All of them fail or wait meanwhile{budget}"
     ))
 }
 
-fn webhook(w: &System<'_>) -> Option<String> {
+fn webhook(w: &System<'_>) -> Option<Phrase> {
     let call = w.calls().find(|call| call.kind() == EdgeKind::Webhook && !call.idempotency_mode().stated())?;
     let sender = call.caller()?;
-    let known = sender.provider().map_or_else(String::new, |provider| format!(" {} does both", provider.title));
-    Some(format!("Is the webhook of {} safe to receive twice, and out of order?{known}", sender.id))
+    let known = sender.provider().map_or_else(Phrase::new, |provider| phrase!(" {} does both", provider.title));
+    Some(phrase!("Is the webhook of {} safe to receive twice, and out of order?{known}", sender.id))
 }
 
 /// The time in which traffic has to leave a lost region.
-fn moving_traffic(w: &System<'_>) -> Option<String> {
+fn moving_traffic(w: &System<'_>) -> Option<Phrase> {
     let is_steered = w.stated().topology().as_ref().is_some_and(|topology| topology.traffic_steering.is_some());
     w.failures().find(|failure| {
         failure.is_tolerated() && *failure.stated().mode() == Some(FailureMode::RegionLoss) && !is_steered
@@ -213,7 +214,7 @@ fn moving_traffic(w: &System<'_>) -> Option<String> {
     let has_standby = entry.stated().sites().elements().any(|site| site.standby == Some(true));
     let lost = if has_standby { 1.0 } else { stated.unwrap_or(1.0 / regions as f64) };
     (regions > 1).then(|| {
-        format!(
+        phrase!(
             "How long does traffic take to leave a failed region? A move of {} uses up the error budget, with {} of the requests failing",
  show_ms(allowed * window / lost), crate::text::number::whole_percent(lost)
         )
@@ -221,7 +222,7 @@ fn moving_traffic(w: &System<'_>) -> Option<String> {
 }
 
 /// A request that still waits for the broker of an outbox. Often the call was not moved to the relay.
-fn beside_outbox(w: &System<'_>) -> Option<String> {
+fn beside_outbox(w: &System<'_>) -> Option<Phrase> {
     let relayed = w.transactions().filter(|x| x.stated().outbox().as_ref().is_some_and(|own| own.via.is_some()));
     let parts: Vec<Id> =
         relayed.flat_map(|x| x.stated().participants().clone().unwrap_or_default()).map(|part| part.id).collect_vec();
@@ -229,42 +230,43 @@ fn beside_outbox(w: &System<'_>) -> Option<String> {
         let (broker, caller) = (call.broker().filter(|q| parts.contains(q.id))?, call.caller()?);
         let is_entry = w.workloads().any(|x| x.stated().entry_service().as_ref().is_some_and(|s| s.id == *caller.id));
         is_entry.then(|| {
-            format!(
+            phrase!(
                 "Does {} send to {} itself, beside the outbox? The tables count that call in its requests",
-                caller.id, broker.id
+                caller.id,
+                broker.id
             )
         })
     })
 }
 
 /// A backup that misses the RPO after a mistake, which the brief does not promise to tolerate.
-fn old_backup(w: &System<'_>) -> Option<String> {
+fn old_backup(w: &System<'_>) -> Option<Phrase> {
     let row =
         sizing(w).problems(&[Resource::DataLoss]).find(|row| row.weight == Weight::Advice && row.has_restore())?;
-    Some(format!(
+    Some(phrase!(
         "Does the RPO of {} cover a deletion by mistake? A restore loses up to {}, so it would need point-in-time recovery",
         row.name(),
         show_ms(row.need?)
     ))
 }
 
-fn restore(w: &System<'_>) -> Option<String> {
+fn restore(w: &System<'_>) -> Option<Phrase> {
     let row = sizing(w).rows.iter().find(|row| row.doubt.is_some_and(|field| field.field == "backup.restore_time"))?;
     let d = w.dataset(row.name())?;
     let (size, rto) = ((*d.stated().size())?, *d.stated().rto().as_ref()?.value()?);
-    Some(format!(
+    Some(phrase!(
         "How long does a restore of {} take ({size})? Replicas do not undo a bad delete, and the RTO is {rto}",
         d.id
     ))
 }
 
-fn repair(w: &System<'_>) -> Option<String> {
+fn repair(w: &System<'_>) -> Option<Phrase> {
     let of = |d: DatasetView<'_>| {
         let (r, grace) = (d.replication(), d.replication().tombstone_grace());
         let is_open =
             grace.stated() && !r.anti_entropy_interval().stated() && r.is_described() && r.n().value > Some(1);
         let grace = grace.value.filter(|_| is_open)?;
-        Some(format!(
+        Some(phrase!(
             "Does a repair of {} finish within {grace}, the life of a tombstone? Otherwise deleted rows can return",
             d.id
         ))
@@ -272,7 +274,7 @@ fn repair(w: &System<'_>) -> Option<String> {
     w.datasets().find_map(of)
 }
 
-fn compression(w: &System<'_>) -> Option<String> {
+fn compression(w: &System<'_>) -> Option<Phrase> {
     // A stated size is that on disk, and a serverless store bills uncompressed items.
     let is_calculated = |name: &str| {
         w.dataset(name)
@@ -285,7 +287,7 @@ fn compression(w: &System<'_>) -> Option<String> {
     let (bytes, row) = disks.filter_map(|row| Some((row.need?, row))).max_by(|a, b| a.0.total_cmp(&b.0))?;
     (bytes >= LARGE_BYTES).then(|| {
         let holder = if row.subject == Subject::Plain("data") { "it still takes" } else { "each node still holds" };
-        format!(
+        phrase!(
             "How well does the data of {} compress? At 10 to 1, {holder} {}",
             row.name(),
             row.measure.show(bytes / 10.0)
@@ -293,12 +295,12 @@ fn compression(w: &System<'_>) -> Option<String> {
     })
 }
 
-fn poison(w: &System<'_>) -> Option<String> {
+fn poison(w: &System<'_>) -> Option<Phrase> {
     let is_open = |q: &QueueView<'_>| {
         q.is_log() && q.worker().is_some() && q.stated().dlq().is_none() && q.stated().max_receives().is_none()
     };
     let q = w.queues().find(|q| is_open(q) && q.delivery().value == Some(Delivery::AtLeastOnce))?;
-    Some(format!(
+    Some(phrase!(
         "Where does a message of {} go that always fails? Without a dead-letter queue, it blocks its partition",
         q.id
     ))

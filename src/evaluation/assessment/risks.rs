@@ -1,16 +1,15 @@
 //! Risks: the errors and warnings of a design, each with the fix to recommend. Findings that one fix removes are one risk.
 
-use super::failures::{Harm, Kind, Row};
+use super::failures::Row;
 use crate::collect::CollectVec;
 use crate::evaluation::rules::wording::{deepest_call, name_of};
 use crate::evaluation::rules::{
-    BROKEN_CHECK, BROKEN_WITH_CHANGES, Concern, Finding, FindingSummaries, Fix, Listed, PromiseKind, Recommender,
-    Topic, Touches, Trial, VIOLATED, by_rule,
+    BROKEN_CHECK, BROKEN_WITH_CHANGES, CONTRADICTED, Finding, FindingSummaries, Fix, FixWords, Grade, Listed,
+    PromiseKind, Recommender, Topic, Touches, Trial, VIOLATED, by_rule,
 };
 use crate::model::brief::{Brief, Date, Edit, Id, OptionVerdict};
-use crate::model::system::facts::CallView;
 use crate::model::system::{FieldRef, System};
-use crate::text::{agree, listed};
+use crate::text::{Phrase, agree, phrase};
 
 /// A rule with more findings than this gives one risk for all of them. Each limit of the author is a risk of its own.
 const APART: usize = 3;
@@ -29,46 +28,55 @@ impl Risk {
         &self.findings[0]
     }
 
-    pub fn headline(&self, w: &System<'_>) -> String {
+    /// The parts of the text of its fix, which can be that of any of its findings.
+    pub fn words_of(&self, fix: &Fix) -> FixWords {
+        let mut words = FixWords::among(self.findings.iter().flat_map(|finding| finding.trace.attachments()), fix);
+        let is_own = |finding: &&Finding| finding.fixes.iter().any(|own| own.edits == fix.edits);
+        // Without a name, readers would take it to be for the part in the headline.
+        if let Some(at) = self.findings.iter().find(is_own).and_then(|finding| finding.at.first())
+            && !self.lead().at.contains(at)
+            && !words.action.has_names()
+            && let Some(name) = name_of(at)
+        {
+            words.action = phrase!("for {name}, {}", words.action);
+        }
+        words
+    }
+
+    pub fn headline(&self, w: &System<'_>) -> Phrase {
         let lead = self.lead();
         // The message of a violated invariant is a headline by itself.
-        if lead.rule == &VIOLATED { lead.text.clone() } else { lead.rule.headline_for(&lead.at, w) }
+        if lead.rule == &VIOLATED { lead.message() } else { lead.rule.headline_for(&lead.at, w) }
     }
 
     /// The harm with its arithmetic, without a name in front that the headline has already.
-    pub fn consequence(&self, w: &System<'_>) -> String {
+    pub fn consequence(&self, w: &System<'_>) -> Phrase {
         let (lead, headline) = (self.lead(), self.headline(w));
-        if headline == lead.text {
-            return String::new();
+        if headline == lead.message() {
+            return Phrase::new();
         }
-        let is_owned =
-            ["{owner}", "{check}"].iter().any(|name| lead.rule.headline.contains(name)) && headline != lead.rule.title;
-        let name = lead
-            .at
-            .first()
-            .and_then(name_of)
-            .filter(|name| is_owned || headline.split(' ').any(|word| word.trim_matches('`') == name));
-        let start = lead.text.find(": ").filter(|_| lead.is_passing()).map_or(0, |colon| colon + 2);
-        let (phase, text) = lead.text.split_at(start);
-        phase.to_owned() + name.and_then(|name| text.strip_prefix(&format!("{name}: "))).unwrap_or(text)
+        let is_owned = ["{owner}", "{check}"].iter().any(|name| lead.rule.headline.contains(name))
+            && *headline != *lead.rule.title;
+        let is_named = lead.at.first().and_then(name_of).is_some_and(|name| is_owned || headline.names(&name));
+        if is_named { lead.message_without_subject() } else { lead.message() }
     }
 
     /// A sentence on the other entities that the rule of its first finding reports.
-    pub fn elsewhere(&self, w: &System<'_>) -> Option<String> {
+    pub fn elsewhere(&self, w: &System<'_>) -> Option<Phrase> {
         let others = Some(self.other_entities(w)).filter(|others| !others.is_empty())?;
         if self.lead().rule == &VIOLATED {
             // Another invariant can fail in another race, and readers know it by its text.
-            let violated = w.invariant_texts().filter(|(at, _)| others.contains(at.name()));
-            return Some(format!(
+            let violated = w.invariant_texts().filter(|(at, _)| others.iter().any(|other| *at.name() == **other));
+            return Some(phrase!(
                 "the steps also violate {}",
-                listed(violated.map(|(_, text)| format!("\"{text}\"")), 4)
+                Phrase::listed(violated.map(|(_, text)| format!("\"{text}\"")), 4)
             ));
         }
         let have = agree(others.len(), "has", "have");
-        Some(format!("{} {have} the same problem", listed(others, 4)))
+        Some(phrase!("{} {have} the same problem", Phrase::listed(others, 4)))
     }
 
-    fn other_entities(&self, w: &System<'_>) -> indexmap::IndexSet<String> {
+    fn other_entities(&self, w: &System<'_>) -> indexmap::IndexSet<Phrase> {
         let (lead, others) = (self.lead(), &self.findings[1..]);
         let alike = others.iter().filter(|finding| finding.rule == lead.rule);
         // Paths of calls often share their beginning, and retries add up at their end.
@@ -81,15 +89,22 @@ impl Risk {
         alike.filter_map(place).collect()
     }
 
-    /// The headlines of the findings of other rules that its fix removes too.
-    pub fn further_harms(&self, w: &System<'_>) -> indexmap::IndexSet<String> {
+    /// The findings of other rules that its fix removes too: each by its headline, and an error with its numbers.
+    pub fn further_harms(&self, w: &System<'_>) -> indexmap::IndexSet<Phrase> {
         // The fix of a broken check says by itself that the changes are not enough.
         let others =
             self.findings.iter().filter(|finding| ![self.lead().rule, &BROKEN_WITH_CHANGES].contains(&finding.rule));
-        others
-            .map(|finding| finding.rule.headline_for(&finding.at, w))
-            .filter(|text| *text != self.headline(w))
-            .collect()
+        let mut all = indexmap::IndexMap::new();
+        for finding in others {
+            let headline = finding.rule.headline_for(&finding.at, w);
+            // A counterexample is too long for a clause.
+            let has_numbers =
+                finding.grade() == Grade::Error && finding.story().is_none() && finding.rule != &CONTRADICTED;
+            if headline != self.headline(w) {
+                all.entry(headline.clone()).or_insert(if has_numbers { finding.message() } else { headline });
+            }
+        }
+        all.into_values().collect()
     }
 
     /// Whether one of its findings is about an entity, or about an operation of it, and is `wanted`.
@@ -99,43 +114,13 @@ impl Risk {
     }
 
     /// Whether a row of the table of failures shows its harm to data.
-    pub fn harms_data_in(&self, row: &Row) -> bool {
-        // Surviving the loss of a machine would not save the data of a lost region.
-        let is_of_region = row.causes.iter().all(|(kind, _)| *kind == Kind::Region);
-        let loses = |finding: &Finding| {
-            let is_of_place =
-                finding.rule.topic == Topic::LostPlace || finding.rule.topic == Topic::LostMachine && !is_of_region;
-            is_of_place || finding.rule.breaks.contains(&PromiseKind::NoLoss)
-        };
-        row.effect.is_tolerated
-            && row.harms.iter().any(|harm| match harm {
-                Harm::Lost(at) => self.concerns(at, loses),
-                Harm::Twice(at) => self.concerns(at, is_unsafe_repeat),
-            })
+    pub fn harms_data_in(&self, row: &Row, w: &System<'_>) -> bool {
+        self.findings.iter().any(|finding| row.shows_data_harm_of(finding, w))
     }
 
-    /// Whether such a row shows its harm to requests: a dependency hangs, or a store loses a machine.
+    /// Whether such a row shows its harm to requests.
     pub fn harms_users_in(&self, row: &Row, w: &System<'_>) -> bool {
-        let ends_at = |finding: &Finding, part: &FieldRef| {
-            let call = deepest_call(&finding.at, w);
-            let is_of_wait = match finding.rule.topic {
-                Topic::RetryLoad => call.as_ref().and_then(CallView::caller).is_some_and(|s| !s.only_consumes()),
-                topic => matches!(topic, Topic::MultipliedRetries | Topic::LongWait),
-            };
-            is_of_wait && call.and_then(|call| call.callee()).is_some_and(|callee| callee.at.id == part.id)
-        };
-        row.causes.iter().any(|cause| match cause {
-            (Kind::Hangs, Some(part)) => self.findings.iter().any(|finding| ends_at(finding, part)),
-            (Kind::Machine, Some(part)) => {
-                row.effect.is_harmful
-                    && self.concerns(part, |finding| {
-                        let is_of_restore =
-                            finding.trace.inputs.iter().any(|input| input.at.field == "backup.restore_time");
-                        finding.rule.concern == Concern::Outage && !finding.rule.breaks.is_empty() && !is_of_restore
-                    })
-            }
-            _ => false,
-        })
+        self.findings.iter().any(|finding| row.shows_user_harm_of(finding, w))
     }
 }
 

@@ -65,7 +65,7 @@ fn suggested_entries(entries: &[&str]) -> String {
 pub(crate) fn coverage(brief: &Brief, promises: &Promises) -> Vec<Row> {
     let mut rows = Vec::new();
     for promise in promises.all() {
-        let claim = Kind::named(promise.slug).claim(brief, promise.at.to_string(), promise.text.clone());
+        let claim = Kind::named(promise.slug).claim(brief, promise.at.to_string(), promise.text.to_string());
         rows.push(row(brief, claim));
     }
     rows

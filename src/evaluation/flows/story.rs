@@ -12,7 +12,7 @@ use crate::collect::CollectVec;
 use crate::model::brief::{Id, Span, to_id};
 use crate::model::system::FieldRef;
 use crate::order::Order;
-use crate::text::{join, some_of};
+use crate::text::{Named, Phrase, join, phrase, some_of};
 
 const SHOWN_ROWS: usize = 4;
 
@@ -23,7 +23,7 @@ pub(crate) struct Way {
     pub key: FieldRef,
     pub faults: Vec<Fault>,
     /// "if pay crashes before db: commit".
-    pub cause: String,
+    pub cause: Phrase,
     pub spot: Spot,
     pub story: Arc<Story>,
 }
@@ -31,7 +31,7 @@ pub(crate) struct Way {
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Story {
     /// "pay, first request".
-    pub actors: Vec<String>,
+    pub actors: Vec<Phrase>,
     /// "pay 1".
     pub short_names: Vec<String>,
     runs: IndexSet<Actor>,
@@ -70,28 +70,39 @@ impl Story {
         };
         let events = all.into_iter().map(event).collect_vec();
         let actors = Vec::from_iter(names);
-        Self { short_names: actors.clone(), actors, runs: IndexSet::new(), events, end: end.to_owned() }
+        Self {
+            actors: actors.iter().map(Phrase::from).collect_vec(),
+            short_names: actors,
+            runs: IndexSet::new(),
+            events,
+            end: end.to_owned(),
+        }
     }
 
     /// Each event with its actor, and the end.
     pub fn sentences(&self) -> Vec<String> {
-        self.events.iter().map(|event| self.sentence(event)).chain([self.end.clone()]).collect_vec()
+        self.phrases().into_iter().map(Phrase::into_string).collect_vec()
+    }
+
+    /// The same with the names marked.
+    pub fn phrases(&self) -> Vec<Phrase> {
+        self.events.iter().map(|event| self.sentence(event)).chain([Phrase::from(&self.end)]).collect_vec()
     }
 
     /// The same with one sentence for all that an actor does before another one acts.
-    pub fn turns(&self) -> Vec<String> {
+    pub fn turns(&self) -> Vec<Phrase> {
         let turns = self.events.chunk_by(|a, b| a.actor == b.actor && a.fault.is_none());
         let sentence =
             |turn: &[Event]| turn[1..].iter().fold(self.sentence(&turn[0]), |all, next| all + "; " + &next.text);
-        turns.map(sentence).chain([self.end.clone()]).collect_vec()
+        turns.map(sentence).chain([Phrase::from(&self.end)]).collect_vec()
     }
 
     pub fn short_name(&self, run: Actor) -> Option<String> {
         self.runs.get_index_of(&run).map(|place| self.short_names[place].clone())
     }
 
-    pub fn sentence(&self, event: &Event) -> String {
-        event.actor.map_or_else(|| event.text.clone(), |actor| format!("{}: {}", self.actors[actor], event.text))
+    pub fn sentence(&self, event: &Event) -> Phrase {
+        event.actor.map_or_else(|| Phrase::from(&event.text), |actor| phrase!("{}: {}", self.actors[actor], event.text))
     }
 }
 
@@ -102,7 +113,7 @@ impl Way {
         "then the request fails, since nothing catches or retries it"
             .clone_into(&mut Arc::make_mut(&mut way.story).end);
         let step = found.cause.place.step().map_or("", |step| &program.steps[step].summary);
-        Self { cause: format!("at \"{step}\""), ..way }
+        Self { cause: phrase!("at \"{step}\""), ..way }
     }
 
     pub(super) fn new(program: &Program, invariant: usize, found: &Counterexample) -> Self {
@@ -150,7 +161,7 @@ fn short_name(design: &Design, actor: Actor, all: &IndexSet<Actor>) -> String {
     place.map_or_else(|| name.clone(), |place| format!("{name} {}", place + 1))
 }
 
-fn actor_name(design: &Design, actor: Actor, all: &IndexSet<Actor>) -> String {
+fn actor_name(design: &Design, actor: Actor, all: &IndexSet<Actor>) -> Phrase {
     let flow = &design.flows[actor.flow];
     let numbers: IndexSet<u8> = all.iter().filter(|other| other.flow == actor.flow).map(|other| other.number).collect();
     let place = numbers.get_index_of(&actor.number).unwrap_or_default();
@@ -158,11 +169,12 @@ fn actor_name(design: &Design, actor: Actor, all: &IndexSet<Actor>) -> String {
     let which = ["first", "second", "third"]
         .get(place)
         .map_or_else(|| format!("{noun} {}", place + 1), |word| format!("{word} {noun}"));
+    let name = Named(&flow.name);
     match (numbers.len(), actor.is_repeat) {
-        (1, false) => flow.name.clone(),
-        (1, true) => format!("{}, repeated by its client", flow.name),
-        (_, false) => format!("{}, {which}", flow.name),
-        (_, true) => format!("{}, {which} repeated", flow.name),
+        (1, false) => Phrase::of(name),
+        (1, true) => phrase!("{name}, repeated by its client"),
+        (_, false) => phrase!("{name}, {which}"),
+        (_, true) => phrase!("{name}, {which} repeated"),
     }
 }
 
@@ -182,37 +194,38 @@ pub(super) fn key(program: &Program, cause: Cause) -> FieldRef {
     }
 }
 
-fn cause(program: &Program, found: &Counterexample) -> String {
+fn cause(program: &Program, found: &Counterexample) -> Phrase {
     let design = &program.design;
     let step = found.cause.place.step().map(|step| &program.steps[step]);
-    let owner = match found.cause.place {
-        Place::Flow(flow) => &design.flows[usize::from(flow)].name,
-        Place::Store(store) => &design.stores[usize::from(store)].name,
-        Place::Step(_) | Place::Anywhere => step.map_or("a run", |step| &design.flows[step.flow].name),
+    let name = match found.cause.place {
+        Place::Flow(flow) => Some(&design.flows[usize::from(flow)].name),
+        Place::Store(store) => Some(&design.stores[usize::from(store)].name),
+        Place::Step(_) | Place::Anywhere => step.map(|step| &design.flows[step.flow].name),
     };
+    let owner = name.map_or_else(|| "a run".into(), |name| Phrase::of(Named(name)));
     let step =
         step.map(|step| if step.summary == "end" { "its end".to_owned() } else { format!("\"{}\"", step.summary) });
     let last = match (found.cause.fault, step) {
-        (None, _) if found.events.is_empty() => "from the start".to_owned(),
-        (None, Some(step)) => format!("without any fault, when {owner} reaches {step}"),
-        (None, None) => "without any fault".to_owned(),
-        (Some(Fault::Crash), Some(step)) => format!("if {owner} crashes before {step}"),
-        (Some(Fault::Crash), None) => format!("if a crash loses a message for {owner}"),
-        (Some(Fault::Timeout), Some(step)) => format!("if {step} times out in {owner}"),
-        (Some(Fault::Timeout), None) => format!("if the client of {owner} stops waiting"),
-        (Some(Fault::Duplicate), _) => format!("if {owner} gets a message twice"),
-        (Some(Fault::Pause), Some(step)) => format!("if {owner} pauses before {step}"),
-        (Some(Fault::Pause), None) => format!("if {owner} pauses"),
+        (None, _) if found.events.is_empty() => "from the start".into(),
+        (None, Some(step)) => phrase!("without any fault, when {owner} reaches {step}"),
+        (None, None) => "without any fault".into(),
+        (Some(Fault::Crash), Some(step)) => phrase!("if {owner} crashes before {step}"),
+        (Some(Fault::Crash), None) => phrase!("if a crash loses a message for {owner}"),
+        (Some(Fault::Timeout), Some(step)) => phrase!("if {step} times out in {owner}"),
+        (Some(Fault::Timeout), None) => phrase!("if the client of {owner} stops waiting"),
+        (Some(Fault::Duplicate), _) => phrase!("if {owner} gets a message twice"),
+        (Some(Fault::Pause), Some(step)) => phrase!("if {owner} pauses before {step}"),
+        (Some(Fault::Pause), None) => phrase!("if {owner} pauses"),
         (Some(Fault::Failover), _) => design
             .stores
             .iter()
-            .find(|store| store.name == owner)
-            .map(|store| format!("if {}", store.failover()))
+            .find(|store| Some(&store.name) == name)
+            .map(|store| phrase!("if {}", store.failover()))
             .unwrap_or_default(),
     };
     match found.faults.split_last() {
         Some((_, earlier @ [_, ..])) => {
-            format!("{last}, after {}", join(earlier.iter().map(|own| format!("a {}", own.word())), "and"))
+            phrase!("{last}, after {}", join(earlier.iter().map(|own| format!("a {}", own.word())), "and"))
         }
         _ => last,
     }

@@ -14,6 +14,7 @@ use crate::formulas::failover::YEAR_MS;
 use crate::model::brief::{Or, Sli, Span};
 use crate::model::system::Known;
 use crate::model::system::facts::ServiceView;
+use crate::text::{Phrase, phrase};
 
 /// The verdict on an objective.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -52,7 +53,14 @@ pub struct Achievable {
     pub trace: Provenance,
 }
 
+/// The cause with its names marked, for which the released fields have no room.
+struct Cause(Phrase);
+
 impl Achievable {
+    pub(crate) fn cause_in_words(&self) -> Phrase {
+        self.trace.attached::<Cause>().map_or_else(|| Phrase::from(&self.cause), |cause| cause.0.clone())
+    }
+
     /// Whether it is calculated with the default availability of a service, which says nothing about the design.
     pub(crate) fn lacks_availability(&self) -> bool {
         self.trace.deciding().iter().any(|input| (input.at.kind, input.at.field) == ("service", "availability"))
@@ -86,7 +94,8 @@ pub fn achievable(w: &System<'_>, figures: &[Figure]) -> Vec<Achievable> {
         .map(|s| {
             let mut trace = w.trace();
             let (verdict, gives, cause) = judge(w, &s, &bearing, &mut trace);
-            Achievable { slo: s.at, gives, verdict, cause, trace }
+            trace.attach(Cause(cause.clone()));
+            Achievable { slo: s.at, gives, verdict, cause: cause.into_string(), trace }
         })
         .collect_vec()
 }
@@ -94,9 +103,9 @@ pub fn achievable(w: &System<'_>, figures: &[Figure]) -> Vec<Achievable> {
 /// The numbers that are relevant to an objective.
 const BEARING: [&str; 5] = ["D03", "D04", "D17", "D30", "D55"];
 
-type Judgement = (Verdict, Option<Given>, String);
+type Judgement = (Verdict, Option<Given>, Phrase);
 
-fn unknown(why: impl Into<String>) -> Judgement {
+fn unknown(why: impl Into<Phrase>) -> Judgement {
     (Verdict::Unknown, None, why.into())
 }
 
@@ -127,7 +136,7 @@ fn availability(
     t: &mut Provenance,
 ) -> Judgement {
     let Some(f) = find(figures, "D04", "", &x.at) else {
-        return unknown(format!(
+        return unknown(phrase!(
             "the dependencies of {} are not known: state its entry service and the services it calls",
             x.id
         ));
@@ -140,7 +149,7 @@ fn availability(
         {
             t.extend(&most.trace);
             let given = Given { before: "at most ", value: show_availability(up, down) };
-            return (Verdict::NotAchievable, Some(given), format!("based on the known parts; {}", f.amount));
+            return (Verdict::NotAchievable, Some(given), phrase!("based on the known parts; {}", f.amount));
         }
         return unknown(f.amount.to_string());
     };
@@ -159,7 +168,7 @@ fn availability(
         return (
             Verdict::NotAchievable,
             Some(given),
-            format!("stated outages, above all {}, take {} a year", worst.event(), show_ms(outages * YEAR_MS)),
+            phrase!("stated outages, above all {}, take {} a year", worst.event(), show_ms(outages * YEAR_MS)),
         );
     }
     let (up, down, total) = (up - outages, down + outages, total + outages);
@@ -171,7 +180,7 @@ fn availability(
         return (Verdict::Unknown, has, needed);
     }
     if let Some(failure) = worst_name.filter(|_| total <= allowed && total - outages + stated.most > allowed) {
-        return (Verdict::Unknown, has, format!("it is missed if {failure} fails every request while it lasts"));
+        return (Verdict::Unknown, has, phrase!("it is missed if {failure} fails every request while it lasts"));
     }
     let unserved = super::served::healthy(w).of(&x.at).map_or(0.0, |own| 1.0 - own.least_good);
     if total <= allowed && unserved < allowed && total + unserved > allowed {
@@ -179,23 +188,23 @@ fn availability(
         return (
             Verdict::Unknown,
             has,
-            format!("it is missed at the peak, where another {failing}% of the requests fail"),
+            phrase!("it is missed at the peak, where another {failing}% of the requests fail"),
         );
     }
     // Tolerate floating-point rounding.
     if total <= allowed * (1.0 + 1e-9) {
         let spent = |share: f64| show_short(share / allowed * 100.0);
         let cause = if is_noticeable(failover, objective) {
-            format!("dependencies use {}% of the budget, and failovers another {}%", spent(down), spent(failover))
+            phrase!("dependencies use {}% of the budget, and failovers another {}%", spent(down), spent(failover))
         } else {
-            format!("dependencies and failovers use {}% of the budget", spent(total))
+            phrase!("dependencies and failovers use {}% of the budget", spent(total))
         };
         (Verdict::Achievable, has, cause)
     } else if down <= allowed {
         let lost = show_ms(failover * YEAR_MS);
-        (Verdict::NotAchievable, has, format!("without failovers, which add {lost} per year"))
+        (Verdict::NotAchievable, has, phrase!("without failovers, which add {lost} per year"))
     } else {
-        (Verdict::NotAchievable, has, remark.to_owned())
+        (Verdict::NotAchievable, has, remark.to_owned().into())
     }
 }
 
@@ -213,7 +222,7 @@ fn latency(w: &System<'_>, s: &SloView<'_>, x: &WorkloadView<'_>, objective: f64
     let objective = as_percentile(objective);
     let (Some(needs), Some(floors)) = (dependencies(w, x), floors(s)) else {
         t.require(x.entry_service());
-        return unknown(format!("the path of {} is not known", x.id));
+        return unknown(phrase!("the path of {} is not known", x.id));
     };
     let at_least = |ms: f64| Some(Given { before: "at least ", value: show_ms(ms) });
     if floors.proven.time.proven() > threshold {
@@ -230,12 +239,12 @@ fn latency(w: &System<'_>, s: &SloView<'_>, x: &WorkloadView<'_>, objective: f64
         if let Some((_, name, latency)) = all.into_iter().find(too_slow) {
             let ms = t.num(latency).unwrap_or_default();
             let given = if need.call.is_none() { Some(Given::exactly(show_ms(ms))) } else { at_least(ms) };
-            return (Verdict::NotAchievable, given, format!("the {name} of {}", need.service.id));
+            return (Verdict::NotAchievable, given, phrase!("the {name} of {}", need.service.id));
         }
     }
     let least = at_least(floors.least.time.ms).filter(|_| floors.least.time.is_stated());
     let Some(tail) = tail(s).filter(|_| objective <= 0.999) else {
-        return (Verdict::Unknown, least, "no field holds a percentile above p99.9".to_owned());
+        return (Verdict::Unknown, least, phrase!("no field holds a percentile above p99.9"));
     };
     let entry = &needs.services[0].service;
     let (_, name, own) = percentile_for(entry, objective);
@@ -248,19 +257,19 @@ fn latency(w: &System<'_>, s: &SloView<'_>, x: &WorkloadView<'_>, objective: f64
             t.extend(&tail.defaults);
         }
         let why = if own.stated() {
-            format!("the {name} of {} and the round trip of its clients add up to {}", entry.id, show_ms(tail.time.ms))
+            phrase!("the {name} of {} and the round trip of its clients add up to {}", entry.id, show_ms(tail.time.ms))
         } else {
-            format!("no {name} is stated for {}", entry.id)
+            phrase!("no {name} is stated for {}", entry.id)
         };
         return (Verdict::Unknown, least, why);
     }
     t.extend(&tail.stated);
     let cause = match (own.stated(), tail.region) {
         (true, Some(region)) if own.value.is_some_and(|ms| tail.time.proven() > ms.get()) => {
-            format!("the {name} of {} with the round trip from {region}", entry.id)
+            phrase!("the {name} of {} with the round trip from {region}", entry.id)
         }
-        (true, _) => format!("the {name} of {}", entry.id),
-        (false, _) => format!("the sum of the {name} latencies along the path"),
+        (true, _) => phrase!("the {name} of {}", entry.id),
+        (false, _) => phrase!("the sum of the {name} latencies along the path"),
     };
     let ms = if own.stated() { tail.time.proven() } else { tail.time.ms };
     (Verdict::Achievable, Some(Given::exactly(show_ms(ms))), cause)
@@ -274,17 +283,17 @@ fn freshness(
     t: &mut Provenance,
 ) -> Judgement {
     let Some(threshold) = t.num(s.threshold()) else { return unknown("the threshold is not stated") };
-    let mut oldest: Option<(f64, String)> = None;
+    let mut oldest: Option<(f64, Phrase)> = None;
     for d in x.datasets().value.unwrap_or_default() {
         let at = FieldRef::entity("dataset", &d.id);
         let Some(f) = find(figures, "D55", "", &at) else { continue };
         t.extend(&f.trace);
         match f.amount {
             Amount::Ms(ms) if oldest.as_ref().is_none_or(|(most, _)| ms > *most) => {
-                oldest = Some((ms, d.id.to_string()));
+                oldest = Some((ms, Phrase::of(d.id)));
             }
             Amount::Ms(_) => {}
-            _ => return (Verdict::NotAchievable, None, format!("a follower of {}: {}", d.id, f.amount)),
+            _ => return (Verdict::NotAchievable, None, phrase!("a follower of {}: {}", d.id, f.amount)),
         }
     }
     let mut waited = Provenance::new();
@@ -293,17 +302,17 @@ fn freshness(
     match (oldest, wait) {
         // The objective may be about the follower alone.
         (Some((ms, _)), Err((_, _, cause))) if ms <= threshold => {
-            unknown(format!("its replicas meet it, but its queues may not: {cause}"))
+            unknown(phrase!("its replicas meet it, but its queues may not: {cause}"))
         }
         (Some((ms, id)), _) => {
             let verdict = if ms > threshold { Verdict::NotAchievable } else { Verdict::Achievable };
-            (verdict, Some(Given::exactly(show_ms(ms))), format!("the lag of a follower of {id}"))
+            (verdict, Some(Given::exactly(show_ms(ms))), phrase!("the lag of a follower of {id}"))
         }
         (None, Err(judgement)) => {
             t.extend(&waited);
             judgement
         }
-        (None, Ok(Some((ms, cause)))) if waited.is_proven() => unknown(format!(
+        (None, Ok(Some((ms, cause)))) if waited.is_proven() => unknown(phrase!(
             "{cause} is at most {}, which leaves {} for processing; that time is not checked",
             show_ms(ms),
             show_ms(threshold - ms)
@@ -325,14 +334,14 @@ pub(crate) fn feeds_store(q: &QueueView<'_>) -> bool {
 }
 
 fn durability(x: &WorkloadView<'_>, objective: f64, figures: &[&Figure], t: &mut Provenance) -> Judgement {
-    let mut worst: Option<(f64, String)> = None;
+    let mut worst: Option<(f64, Phrase)> = None;
     for d in x.datasets().value.unwrap_or_default() {
         if let Some(f) = find(figures, "D17", "object", &FieldRef::entity("dataset", &d.id))
             && let Amount::Share(p) = f.amount
         {
             t.extend(&f.trace);
             if worst.as_ref().is_none_or(|(most, _)| p > *most) {
-                worst = Some((p, d.id.to_string()));
+                worst = Some((p, Phrase::of(d.id)));
             }
         }
     }
@@ -340,8 +349,12 @@ fn durability(x: &WorkloadView<'_>, objective: f64, figures: &[&Figure], t: &mut
         None => unknown("no failure mode that loses single replicas is listed"),
         Some((p, id)) => {
             let verdict = if p > 1.0 - objective { Verdict::NotAchievable } else { Verdict::Achievable };
-            let lost = format!("{}% lost per year", show_short(p * 100.0));
-            (verdict, Some(Given::exactly(lost)), format!("an object of {id}, if replicas fail independently"))
+            let lost = phrase!("{}% lost per year", show_short(p * 100.0));
+            (
+                verdict,
+                Some(Given::exactly(lost.into_string())),
+                phrase!("an object of {id}, if replicas fail independently"),
+            )
         }
     }
 }
@@ -374,8 +387,8 @@ fn longest_wait<'a>(
     target: (f64, f64),
     figures: &[&Figure],
     t: &mut Provenance,
-) -> Result<Option<(f64, String)>, Judgement> {
-    queues.try_fold(None::<(f64, String)>, |longest, q| {
+) -> Result<Option<(f64, Phrase)>, Judgement> {
+    queues.try_fold(None::<(f64, Phrase)>, |longest, q| {
         let (ms, cause) = wait_in(&q, x, target, figures, t)?;
         Ok(longest.filter(|(most, _)| *most >= ms).or(Some((ms, cause))))
     })
@@ -388,7 +401,7 @@ fn wait_in(
     (objective, threshold): (f64, f64),
     figures: &[&Figure],
     t: &mut Provenance,
-) -> Result<(f64, String), Judgement> {
+) -> Result<(f64, Phrase), Judgement> {
     let (table, mut rates) = (sizing(q.system()), Provenance::new());
     let (arrive, consumed) = (q.take_rate_in(&mut rates), q.throughput());
     if let Some(own) = &consumed {
@@ -404,30 +417,30 @@ fn wait_in(
     // A broker with a spare rate fills only in an outage, for which a large bound is meant.
     if let Some((ms, inputs)) = full.filter(|(ms, _)| *ms <= threshold || q.is_awaited() || spare.is_none()) {
         t.extend(inputs);
-        let cause = format!("the wait in {} when it is full", q.id);
+        let cause = phrase!("the wait in {} when it is full", q.id);
         let given = Some(Given::exactly(show_ms(ms)));
         return if ms > threshold { Err((Verdict::NotAchievable, given, cause)) } else { Ok((ms, cause)) };
     }
     t.extend(&rates);
     let rows = || table.rows.iter().filter(|row| row.at == q.at);
     if outflow.is_some() && q.stated().bound().is_none() && rows().any(|row| row.is_endless) {
-        return Err((Verdict::NotAchievable, None, format!("a backlog in {} that never drains", q.id)));
+        return Err((Verdict::NotAchievable, None, phrase!("a backlog in {} that never drains", q.id)));
     }
     if rows().any(|row| row.subject == Subject::BurstBacklog) {
-        return Err(unknown(format!("a burst does not fit in {}", q.id)));
+        return Err(unknown(phrase!("a burst does not fit in {}", q.id)));
     }
     let burst = rows().find(|row| row.subject == Subject::BurstWait);
     if let Some(delay) = burst.and_then(|row| row.doubt).filter(|at| at.kind == "service") {
         t.wait_for(delay);
     }
     if let Some(row) = burst.filter(|row| row.need.is_some_and(|ms| ms > threshold)) {
-        return Err(unknown(format!("after a burst, the wait in {} is {}", q.id, row.cells()[1])));
+        return Err(unknown(phrase!("after a burst, the wait in {} is {}", q.id, row.cells()[1])));
     }
     let burst = burst.and_then(|row| row.need);
     let when = if burst.is_some() { "after a burst" } else { "at its peak rate (estimated, without a failure)" };
     match spare.map(|rates| wait_at_peak(q, x, objective, rates).max(burst.unwrap_or(0.0))) {
-        Some(ms) if ms <= threshold => Ok((ms, format!("the wait in {} {when}", q.id))),
-        _ => Err(unknown(format!("the stated rates do not show that the wait in {} is short enough", q.id))),
+        Some(ms) if ms <= threshold => Ok((ms, phrase!("the wait in {} {when}", q.id))),
+        _ => Err(unknown(phrase!("the stated rates do not show that the wait in {} is short enough", q.id))),
     }
 }
 

@@ -66,7 +66,9 @@ pub use staleness::{derive_known, derive_whole, derive_whole_telling};
 pub(crate) mod prelude {
     pub use super::*;
     pub(crate) use crate::collect::{CollectVec, OptionalList};
+    pub(crate) use crate::model::brief::names::Name;
     pub use crate::model::brief::*;
+    pub(crate) use crate::text::{Joined, Named, Phrase, phrase};
 }
 
 /// The numbers by family.

@@ -164,7 +164,7 @@ impl<'a> Judge<'a> {
         for promise in Promises::of_variant(&judged).all().iter().filter(|promise| is_ours(&promise.at)) {
             if promise.state == State::NotChecked && matches!(promise.kind, PromiseKind::NoLoss | PromiseKind::Recovery)
             {
-                caveats.insert(promise.evidence.clone());
+                caveats.insert(promise.evidence.to_string());
             }
         }
         Ok(Passed { figures: judged.into_figures(), caveats: caveats.into_iter().collect_vec() })

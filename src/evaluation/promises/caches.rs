@@ -43,11 +43,11 @@ fn is_current(cache: &CacheView<'_>) -> bool {
 /// The gap that a cache leaves in a guarantee on the order of reads.
 pub(super) fn old_entry(cache: &CacheView<'_>) -> Evidence {
     match cache.stated().invalidation() {
-        Some(CacheInvalidation::OnWrite) => Evidence::Gap(format!(
+        Some(CacheInvalidation::OnWrite) => Evidence::Gap(phrase!(
             "a slow reader can refill {} with the old value after a write; a version or a lease prevents that",
             cache.id
         )),
-        Some(_) => Evidence::Gap(format!("{} can return an old entry", cache.id)),
+        Some(_) => Evidence::Gap(phrase!("{} can return an old entry", cache.id)),
         None => Evidence::needs(cache.at.field("invalidation")),
     }
 }
@@ -62,8 +62,8 @@ pub(super) fn age(caches: &[CacheView<'_>], lag: f64, bound: f64) -> Evidence {
             None => return Evidence::needs(cache.at.field("ttl")),
         };
     }
-    let names = crate::text::join(caches.iter().map(|cache| cache.id), "and");
-    let text = format!("with the TTL of {names}, a value can be {} old", show_ms(total));
+    let names = Phrase::join(caches.iter().map(|cache| cache.id), "and");
+    let text = phrase!("with the TTL of {names}, a value can be {} old", show_ms(total));
     match caches {
         [] => Evidence::pending(Provenance::new()),
         _ if total > bound => Evidence::Gap(text),

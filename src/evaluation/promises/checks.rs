@@ -3,15 +3,16 @@
 use super::judge::{Evidence, Judge, Subject, is_about};
 use crate::evaluation::numbers::checks::{Standing, worksheet};
 use crate::evaluation::rules::{BROKEN_CHECK, PromiseKind};
+use crate::text::{Phrase, phrase};
 
 pub(super) fn checks(judge: &mut Judge<'_>) {
     if judge.system.written().check.is_empty() {
         return;
     }
     for check in &worksheet(judge.system).checks {
-        let result = check.worst.as_ref().map_or_else(String::new, |worst| {
+        let result = check.worst.as_ref().map_or_else(Phrase::new, |worst| {
             let [need, limit] = &worst.outcome.shown;
-            format!("{need} of {limit}, {}", worst.outcome.usage_in_words())
+            phrase!("{need} of {limit}, {}", worst.outcome.usage_in_words())
         });
         let inputs = check.trace.clone();
         let evidence = match check.standing {
@@ -22,7 +23,7 @@ pub(super) fn checks(judge: &mut Judge<'_>) {
             Standing::Open(_) => Evidence::pending(inputs),
             Standing::Absent(_) => continue,
         };
-        let text = format!("\"{}\" stays within its limit", check.text);
+        let text = phrase!("\"{}\" stays within its limit", check.text);
         let subject = Subject { kind: PromiseKind::Check, slug: "check", at: check.at, text };
         judge.add(subject, evidence, &|finding| is_about(finding, &check.at));
     }

@@ -7,7 +7,6 @@ use crate::evaluation::numbers::sizing::{Resource, Row, Subject as Measured, Wei
 use crate::evaluation::rules::{PromiseKind, TOO_SMALL};
 use crate::model::system::admitted::exceeds;
 use crate::model::system::callees::EdgeKind;
-use crate::text::{join, some_of};
 
 /// The conditions and the fields that an open promise names.
 const NAMED: usize = 2;
@@ -23,7 +22,7 @@ pub(super) fn shortage(w: &System<'_>, failure: Option<FieldRef>, counts: impl F
     };
     let row = sizing(w).rows.iter().filter(|row| row.weight != Weight::Advice).find(is_short)?;
     let (need, has) = (row.measure.show(row.measure.at_least(row.need_in(failure)?)), row.measure.show(row.has?));
-    let text = format!("{}: needs {need}, has {has}", row.title());
+    let text = phrase!("{}: needs {need}, has {has}", row.title());
     Some(Evidence::Refuted {
         text,
         inputs: row.trace.clone(),
@@ -44,7 +43,7 @@ pub(super) fn dropped(w: &System<'_>, failure: FieldRef) -> Option<Evidence> {
     let of_row = |row: &Row| {
         let (need, has) = row.need_in(Some(failure)).zip(row.has).filter(|(need, has)| exceeds(*need, *has))?;
         let (need, has) = (row.measure.show(row.measure.at_least(need)), row.measure.show(has));
-        is_pushed(&row.at).then(|| Evidence::Gap(format!("{}: needs {need}, has {has}", row.title())))
+        is_pushed(&row.at).then(|| Evidence::Gap(phrase!("{}: needs {need}, has {has}", row.title())))
     };
     sizing(w).rows.iter().filter(|row| row.weight != Weight::Advice && row.relief.is_none()).find_map(of_row)
 }
@@ -53,16 +52,16 @@ pub(super) fn dropped(w: &System<'_>, failure: FieldRef) -> Option<Evidence> {
 pub(super) fn backlog(w: &System<'_>, failure: FieldRef) -> Option<Evidence> {
     let of_row = |row: &Row| {
         if row.is_endless {
-            return Some(format!("its consumers have no rate to spare for all of the backlog of {}", row.name()));
+            return Some(phrase!("its consumers have no rate to spare for all of the backlog of {}", row.name()));
         }
-        row.is_exceeded().then(|| format!("{}; {}", row.comparison(), row.because))
+        row.is_exceeded().then(|| phrase!("{}; {}", row.comparison(), row.because))
     };
     let mut own = sizing(w).rows.iter().filter(|row| row.resource == Resource::Backlog && row.failure == Some(failure));
     own.find_map(of_row).map(Evidence::Gap)
 }
 
 /// "holds if each instance of chat handles 225/s; state service.chat.instance_capacity", and its conditions alone.
-pub(super) fn reason(w: &System<'_>, subject: &Subject, fields: &[FieldRef]) -> (String, Vec<String>) {
+pub(super) fn reason(w: &System<'_>, subject: &Subject, fields: &[FieldRef]) -> (Phrase, Vec<Phrase>) {
     let (mut conditions, mut is_complete) = (indexmap::IndexSet::new(), true);
     let rows: foldhash::HashMap<FieldRef, &Row> =
         sizing(w).rows.iter().rev().filter(|row| is_rate(row)).map(|row| (row.at, row)).collect();
@@ -87,20 +86,20 @@ pub(super) fn reason(w: &System<'_>, subject: &Subject, fields: &[FieldRef]) -> 
     let is_raised =
         |row: &&Row| is_rate(row) && row.at.kind == "dataset" && row.need_in(Some(subject.at)) > row.need_in(None);
     let raised = sizing(w).rows.iter().filter(is_raised).filter(|_| !conditions.is_empty());
-    let raised: Vec<String> = raised.filter_map(|row| of_rate(row, subject)).collect_vec();
+    let raised: Vec<Phrase> = raised.filter_map(|row| of_rate(row, subject)).collect_vec();
     conditions.extend(raised);
     if conditions.is_empty() {
-        return (format!("state {}", some_of(fields, NAMED)), Vec::new());
+        return (phrase!("state {}", Phrase::some_of(fields, NAMED)), Vec::new());
     }
     let more = (conditions.len() > NAMED + 1)
-        .then(|| format!("{} more conditions hold (dsbench derive)", conditions.len() - NAMED));
+        .then(|| phrase!("{} more conditions hold (dsbench derive)", conditions.len() - NAMED));
     let shown = conditions.iter().take(NAMED + usize::from(more.is_none())).chain(&more);
     // Each answer about a recovery can bring up a further step, and requests that wait near the capacity hold more threads.
     let has_threads = || sizing(w).rows.iter().any(|row| row.resource == Resource::Threads && row.has.is_some());
     let is_sufficient =
         subject.kind != PromiseKind::Recovery && !(matches!(subject.at.kind, "workload" | "failure") && has_threads());
     let only = if is_complete && is_sufficient { "" } else { "only " };
-    let text = format!("holds {only}if {}; state {}", join(shown, "and"), some_of(named, NAMED));
+    let text = phrase!("holds {only}if {}; state {}", Phrase::join(shown, "and"), Phrase::some_of(named, NAMED));
     (text, conditions.into_iter().collect_vec())
 }
 
@@ -117,7 +116,7 @@ fn supplied_by<'a>(w: &System<'_>, rows: &foldhash::HashMap<FieldRef, &'a Row>, 
     rows.get(&is_supply.then(|| field.field("")).or_else(consumer)?).copied()
 }
 
-fn of_rate(row: &Row, subject: &Subject) -> Option<String> {
+fn of_rate(row: &Row, subject: &Subject) -> Option<Phrase> {
     let need = match subject.kind {
         _ if subject.at.kind == "failure" => row.need_in(Some(subject.at))?,
         PromiseKind::Load => row.need_in(None)?,
@@ -127,15 +126,15 @@ fn of_rate(row: &Row, subject: &Subject) -> Option<String> {
     // Waits grow without a bound in a service that is fully used at every peak.
     let least = row.measure.at_least(need);
     let is_full = subject.kind == PromiseKind::Load && row.at.kind == "service" && !exceeds(least, need);
-    let (name, need) = (row.name(), format!("{}{}", if is_full { "more than " } else { "" }, row.measure.show(least)));
+    let (name, need) = (row.name(), phrase!("{}{}", if is_full { "more than " } else { "" }, row.measure.show(least)));
     Some(match row.subject {
-        Measured::Each(_) => format!("{} of {name} handles {need}", row.subject),
-        Measured::Busiest(_) => format!("the {} of {name} handles {need}", row.subject),
-        _ => format!("{name} handles {need}"),
+        Measured::Each(_) => phrase!("{} of {name} handles {need}", row.subject),
+        Measured::Busiest(_) => phrase!("the {} of {name} handles {need}", row.subject),
+        _ => phrase!("{name} handles {need}"),
     })
 }
 
-fn of_objective(w: &System<'_>, subject: &Subject, field: &FieldRef) -> Option<String> {
+fn of_objective(w: &System<'_>, subject: &Subject, field: &FieldRef) -> Option<Phrase> {
     let slo = w.slo(&subject.at.id.filter(|_| subject.at.kind == "slo")?)?;
     let (objective, x) = ((*slo.stated().objective())?, w.workload(slo.stated().workload().as_ref()?)?);
     match slo.sli().value? {
@@ -145,22 +144,22 @@ fn of_objective(w: &System<'_>, subject: &Subject, field: &FieldRef) -> Option<S
                 (0..parts.len()).filter(|part| Model::of(w).needs(&x.at, *part)).filter_map(|part| parts[part].id);
             let names: indexmap::IndexSet<Id> = needed.collect();
             let verb = if names.len() == 1 { "is" } else { "together are" };
-            Some(format!(
+            Some(phrase!(
                 "{} {verb} down for at most {} in {}",
-                if names.len() > 4 { some_of(&names, 3) } else { join(&names, "and") },
+                if names.len() > 4 { Phrase::some_of(&names, 3) } else { Phrase::join(&names, "and") },
                 show_ms((1.0 - objective.get()) * window),
                 show_ms(window)
             ))
         }
         Sli::Latency if field.field.starts_with("latency") || field.field.starts_with("service_time") => {
             let (entry, limit) = (x.stated().entry_service().as_ref()?, (*slo.stated().threshold())?);
-            Some(format!("{entry} answers {objective} of its requests within {limit}, with all its calls"))
+            Some(phrase!("{entry} answers {objective} of its requests within {limit}, with all its calls"))
         }
         _ => None,
     }
 }
 
-fn of_dataset(w: &System<'_>, subject: &Subject, field: &FieldRef) -> Option<String> {
+fn of_dataset(w: &System<'_>, subject: &Subject, field: &FieldRef) -> Option<Phrase> {
     let d = w.dataset(&subject.at.id.filter(|_| subject.at.kind == "dataset")?)?;
     let target = if subject.kind == PromiseKind::Recovery { d.stated().rto() } else { d.stated().rpo() };
     let Some(Or::A(limit)) = *target else { return None };
@@ -176,19 +175,19 @@ fn of_dataset(w: &System<'_>, subject: &Subject, field: &FieldRef) -> Option<Str
     let others = waiting.filter_map(|row| row.need).reduce(f64::max).or(detect.map(Span::get)).unwrap_or(0.0);
     let left = show_ms((limit.get() - others).max(0.0));
     Some(match (subject.kind, field.field) {
-        (PromiseKind::Recovery, "backup.restore_time") => format!("a restore takes at most {left}"),
+        (PromiseKind::Recovery, "backup.restore_time") => phrase!("a restore takes at most {left}"),
         (PromiseKind::Recovery, "replication.failover.promotion") => {
-            format!("promoting a replica takes at most {left}")
+            phrase!("promoting a replica takes at most {left}")
         }
         (PromiseKind::Recovery, "replication.failover.detect" | "replication.election_timeout") => {
-            format!("a failover takes at most {left}")
+            phrase!("a failover takes at most {left}")
         }
-        (PromiseKind::Recovery, "detect") if others > 0.0 => format!("the failure is detected within {left}"),
-        (PromiseKind::Recovery, "backup.off_site") => "a backup is kept outside the region".to_owned(),
-        (PromiseKind::Recovery, "scaling.delay") => format!("{} scales up within {left}", field.id?),
-        (PromiseKind::NoLoss, "backup.interval") if limit.get() > 0.0 => format!("a backup is taken every {limit}"),
+        (PromiseKind::Recovery, "detect") if others > 0.0 => phrase!("the failure is detected within {left}"),
+        (PromiseKind::Recovery, "backup.off_site") => phrase!("a backup is kept outside the region"),
+        (PromiseKind::Recovery, "scaling.delay") => phrase!("{} scales up within {left}", field.id?),
+        (PromiseKind::NoLoss, "backup.interval") if limit.get() > 0.0 => phrase!("a backup is taken every {limit}"),
         (PromiseKind::NoLoss, "replication.async_lag.p99") if limit.get() > 0.0 => {
-            format!("its replicas lag by at most {limit}")
+            phrase!("its replicas lag by at most {limit}")
         }
         _ => return None,
     })

@@ -82,13 +82,13 @@ pub(super) fn operations(judge: &mut Judge<'_>) {
             && o.dataset.workloads().any(|x| x.pinned().value == Some(true));
         let evidence = evidence
             .over(is_pinned.then_some("as long as a user is not rerouted to another region"), |limit| {
-                Some(Evidence::Shown(limit.to_owned(), Provenance::new()))
+                Some(Evidence::Shown(limit.into(), Provenance::new()))
             });
         let subject = Subject {
             kind: PromiseKind::Consistency,
             slug,
             at: o.at,
-            text: format!("{}.{} {text}", o.dataset.id, o.id),
+            text: phrase!("{} {text}", Named(format!("{}.{}", o.dataset.id, o.id))),
         };
         let concerns = |finding: &FindingSummary| {
             is_about(finding, &o.at)
@@ -109,16 +109,16 @@ fn ordered(o: &OperationView<'_>, searched: Option<Evidence>, beyond: bool) -> E
         (scheme.has_leader() || scheme == Scheme::None) && forks(scheme, &o.dataset, &mut t).is_none()
     });
     let order = if is_led && (!o.reads() || !reads_replicas(&o.dataset, Some(o), &mut t)) {
-        Evidence::Shown("one leader orders all reads and writes".to_owned(), t)
+        Evidence::Shown(phrase!("one leader orders all reads and writes"), t)
     } else if is_led
         && searched.is_some()
         && o.read_path().value == Some(ReadPath::FollowerSession)
         && o.dataset.partitioning().shards().value <= Some(1)
         && o.dataset.replication().replica_order().value == Some(ReplicaOrder::SameAsLeader)
     {
-        Evidence::Shown("replicas apply the log of one leader, and wait for the session".to_owned(), t)
+        Evidence::Shown(phrase!("replicas apply the log of one leader, and wait for the session"), t)
     } else {
-        Evidence::NoMethod(unmodelled.to_owned())
+        Evidence::NoMethod(unmodelled.into())
     };
     match searched {
         Some(searched) if beyond => searched.and(order),
@@ -145,12 +145,12 @@ fn managed(o: &OperationView<'_>) -> Evidence {
         return gap;
     }
     if !o.reads() {
-        return Evidence::Shown("its provider orders the writes of each item".to_owned(), t);
+        return Evidence::Shown(phrase!("its provider orders the writes of each item"), t);
     }
     if o.read_path().origin != Origin::Stated {
         if let Some(product) = product.filter(|product| product.can(Ability::LatestReads)) {
             return Evidence::Shown(
-                format!("{} returns the latest write by default, as its provider documents", product.title()),
+                phrase!("{} returns the latest write by default, as its provider documents", product.title()),
                 t,
             );
         }
@@ -159,12 +159,12 @@ fn managed(o: &OperationView<'_>) -> Evidence {
     let how = match o.read_path().value {
         Some(ReadPath::FollowerSession) => "a replica answers after it has caught up with the session",
         Some(ReadPath::Follower | ReadPath::Nearest) => {
-            return Evidence::Gap("it reads a replica that can lag".to_owned());
+            return Evidence::Gap(phrase!("it reads a replica that can lag"));
         }
         Some(ReadPath::LeaderLocal) => "it reads from the leader, which has the latest write",
         _ => "it asks its provider for the latest value",
     };
-    Evidence::Shown(how.to_owned(), t)
+    Evidence::Shown(how.into(), t)
 }
 
 /// The gap of a store that can lose acknowledged writes, and with them the order or the guard that they were part of.
@@ -174,7 +174,7 @@ pub(super) fn forgetful(d: &DatasetView<'_>) -> Option<Evidence> {
     let tolerated = cases(d).iter().find(|case| is_lossy(&case.outcome)).map(|case| &case.event);
     let event =
         tolerated.or_else(|| (d.replication().is_described() && is_lossy(&Outcome::of(d, &one))).then_some(&one))?;
-    Some(Evidence::Gap(format!("{}, {} can lose acknowledged writes", event.opening(), d.id)))
+    Some(Evidence::Gap(phrase!("{}, {} can lose acknowledged writes", event.opening(), d.id)))
 }
 
 /// Whether a replica other than the leader may answer a read.
@@ -200,7 +200,7 @@ fn isolated(
         let mut t = Provenance::new();
         let level = t.require(x.isolation()).filter(|level| asked(claim).is_some_and(|claim| gives(*level, claim)));
         let stated = match level {
-            Some(level) => Evidence::Shown(format!("{} runs at {}", x.id, level.in_prose()), t),
+            Some(level) => Evidence::Shown(phrase!("{} runs at {}", x.id, level.in_prose()), t),
             None => Evidence::needs(x.at.field("isolation")),
         };
         judge.searched(&x.at, |c| c.claim.property != Property::TornFree).into_iter().fold(stated, Evidence::and)
@@ -217,7 +217,7 @@ fn isolated(
         .product()
         .filter(|_| is_weak && o.dataset.ability(Ability::OnlyCommittedReads) == Some(true))
     {
-        Some(product) => Evidence::Shown(format!("{} has no weaker level", product.in_prose()), Provenance::new()),
+        Some(product) => Evidence::Shown(phrase!("{} has no weaker level", product.in_prose()), Provenance::new()),
         // An operation on one item cannot be interleaved with another.
         None if is_single && o.scheme().stated() && is_current => ordered(o, None, true),
         None => Evidence::needs(FieldRef::entity("transaction", o.id).field("isolation")),
@@ -233,11 +233,11 @@ fn isolated(
 pub(super) fn unrefreshed(o: &OperationView<'_>) -> Option<Evidence> {
     let is_search =
         *o.stated().kind() == Some(OperationKind::Scan) && o.dataset.replication().can(Ability::DelayedSearch);
-    is_search.then(|| Evidence::Gap(format!("a search of {} sees a write only after a refresh", o.dataset.id)))
+    is_search.then(|| Evidence::Gap(phrase!("a search of {} sees a write only after a refresh", o.dataset.id)))
 }
 
 fn by_lagging_index(o: &OperationView<'_>) -> Option<Evidence> {
     let lags = *o.dataset.partitioning().stated().secondary_index() == Some(PartitioningSecondaryIndex::GlobalAsync);
     (lags && *o.stated().kind() == Some(OperationKind::Scan))
-        .then(|| Evidence::Gap("it may use an index that is updated asynchronously".to_owned()))
+        .then(|| Evidence::Gap(phrase!("it may use an index that is updated asynchronously")))
 }

@@ -10,38 +10,37 @@ use crate::evaluation::numbers::sizing::{Resource, Weight, sizing};
 use crate::evaluation::rules::messages::{destinations, leak};
 use crate::evaluation::rules::{AT_ODDS, BEYOND_RPO, LOST_WITH_PLACE, PromiseKind};
 use crate::model::brief::catalogue::Ability;
-use crate::model::system::loss::Part;
-use crate::text::{count, join};
+use crate::text::count;
 
 pub(super) fn no_loss(judge: &mut Judge<'_>) {
     let w = judge.system;
     let ways = w.queues().map(|q| (destinations(&q, &mut Provenance::new()), q)).collect_vec();
     for d in w.datasets() {
         let (text, rpo) = match *d.stated().rpo() {
-            Some(Or::A(rpo)) if rpo.get() > 0.0 => (format!("loses at most {rpo} of writes"), Some(rpo.get())),
-            Some(Or::A(_)) => ("loses no acknowledged write".to_owned(), Some(0.0)),
-            None if *d.stated().system_of_record() == Some(true) => ("keeps its acknowledged writes".to_owned(), None),
+            Some(Or::A(rpo)) if rpo.get() > 0.0 => (phrase!("loses at most {rpo} of writes"), Some(rpo.get())),
+            Some(Or::A(_)) => (phrase!("loses no acknowledged write"), Some(0.0)),
+            None if *d.stated().system_of_record() == Some(true) => (phrase!("keeps its acknowledged writes"), None),
             _ => continue,
         };
         let mut evidence = kept_writes(judge, &d, rpo).and(in_failures(&d, rpo));
         if d.replication().can(Ability::Evicts) && matches!(d.stated().retention(), Some(Or::A(_))) {
             evidence = evidence
-                .and(Evidence::Gap(format!("{} evicts keys with a TTL when its memory is full", d.product_title())));
+                .and(Evidence::Gap(phrase!("{} evicts keys with a TTL when its memory is full", d.product_title())));
         }
         for (_, q) in ways.iter().filter(|(targets, _)| targets.iter().any(|target| target.at == d.at)) {
             // DUR-09 reports a leak where the dataset may lose nothing.
             if leak(q, &mut Provenance::new()).is_some() {
-                evidence = evidence.and(Evidence::NoMethod(format!("{} can lose messages on their way to it", q.id)));
+                evidence = evidence.and(Evidence::NoMethod(phrase!("{} can lose messages on their way to it", q.id)));
             }
         }
         let untolerated =
             sizing(w).problems(&[Resource::DataLoss]).filter(|row| row.at == d.at && row.weight == Weight::Advice);
         let evidence = evidence.over(untolerated, |row| {
-            let text = format!("but a restore after a deletion by mistake loses up to {}", show_ms(row.need?));
+            let text = phrase!("but a restore after a deletion by mistake loses up to {}", show_ms(row.need?));
             Some(Evidence::Shown(text, Provenance::new()))
         });
         let subject =
-            Subject { kind: PromiseKind::NoLoss, slug: "no-loss", at: d.at, text: format!("{} {text}", d.id) };
+            Subject { kind: PromiseKind::NoLoss, slug: "no-loss", at: d.at, text: phrase!("{} {text}", d.id) };
         // A new leader that lacks writes loses those of its lag, which an RPO above 0 may allow.
         let allows_lag = rpo > Some(0.0) && d.replication().stated().async_lag().is_some();
         judge.add(subject, evidence, &|finding| {
@@ -58,12 +57,12 @@ fn kept_writes(judge: &Judge<'_>, d: &DatasetView<'_>, rpo: Option<f64>) -> Evid
         return hosted(d, rpo);
     }
     let Some(acknowledging) = d.acknowledging_replicas(&mut t) else {
-        return Evidence::NoMethod("no method counts the acknowledgements of this scheme".to_owned());
+        return Evidence::NoMethod(phrase!("no method counts the acknowledgements of this scheme"));
     };
     let overwrites =
         scheme.is_multi_writer() && scheme != Scheme::Crdt && d.conflict_policy().value == Some(ConflictPolicy::Lww);
     if overwrites && t.take(d.concurrent_writers()) != Some(ConcurrentWriters::OnePerKey) {
-        return Evidence::NoMethod("last write wins discards one of two concurrent writes".to_owned());
+        return Evidence::NoMethod(phrase!("last write wins discards one of two concurrent writes"));
     }
     if let Some(flushed) = on_disk(d, &t) {
         return flushed;
@@ -85,13 +84,16 @@ fn kept_writes(judge: &Judge<'_>, d: &DatasetView<'_>, rpo: Option<f64>) -> Evid
     }
     match (exposed, judge.searched(&d.at, |c| c.claim.property == Property::NoLoss)) {
         (Some(Case { event: Event::Places(lost), outcome, .. }), _) => Evidence::Refuted {
-            text: format!("writes can be lost with {}", join(lost.iter().map(Part::id), "and")),
+            text: phrase!(
+                "writes can be lost with {}",
+                Phrase::join(lost.iter().map(|place| Named(place.id())), "and")
+            ),
             inputs: outcome.loss_inputs.clone(),
             rule: &LOST_WITH_PLACE,
             entities: vec![d.at],
         },
         (None, Some(refuted @ Evidence::Refuted { .. })) => refuted,
-        _ => Evidence::NoMethod("one replica acknowledges a write, and its disk is not described".to_owned()),
+        _ => Evidence::NoMethod(phrase!("one replica acknowledges a write, and its disk is not described")),
     }
 }
 
@@ -102,7 +104,7 @@ fn on_disk(d: &DatasetView<'_>, counted: &Provenance) -> Option<Evidence> {
     let lasts = w.stance_on(M::NodeLoss, &d.at).value == Some(Stance::OutOfScope)
         && [M::DiskLoss, M::BitRot, M::ZoneLoss, M::RegionLoss].iter().all(|mode| !w.tolerates(*mode, &d.at));
     (lasts && r.n().value == Some(1) && t.take(r.ack_level()) == Some(AckLevel::LeaderFsync)).then(|| {
-        Evidence::Shown("a write is flushed before it is acknowledged; a lost machine is out of scope".to_owned(), t)
+        Evidence::Shown(phrase!("a write is flushed before it is acknowledged; a lost machine is out of scope"), t)
     })
 }
 
@@ -121,16 +123,16 @@ fn hosted(d: &DatasetView<'_>, rpo: Option<f64>) -> Evidence {
         .map_or("on several machines", |(_, place)| place);
     match (outcome.lost, rpo) {
         (Lost::Nothing, _) => Evidence::Shown(
-            format!("{title} stores a write {place} before it is acknowledged, as its provider documents"),
+            phrase!("{title} stores a write {place} before it is acknowledged, as its provider documents"),
             Provenance::new(),
         ),
         (Lost::Recent, Some(rpo)) if rpo > 0.0 => lag_within(d, rpo, Provenance::new()),
-        (Lost::Recent, _) => Evidence::Gap(format!("{title} replicates only after it has acknowledged a write")),
+        (Lost::Recent, _) => Evidence::Gap(phrase!("{title} replicates only after it has acknowledged a write")),
         _ if d.stated().product().is_some_and(|product| !product.is_hosted()) => {
-            Evidence::Gap(format!("it is not known who hosts {}; name that product, or state its replication", d.id))
+            Evidence::Gap(phrase!("it is not known who hosts {}; name that product, or state its replication", d.id))
         }
         _ if outcome.loss_inputs.is_proven() => {
-            Evidence::Gap(format!("{title} guarantees no second copy in this placement"))
+            Evidence::Gap(phrase!("{title} guarantees no second copy in this placement"))
         }
         _ => Evidence::pending(outcome.loss_inputs),
     }
@@ -138,7 +140,7 @@ fn hosted(d: &DatasetView<'_>, rpo: Option<f64>) -> Evidence {
 
 /// The writes that each tolerated failure loses, against the RPO.
 fn in_failures(d: &DatasetView<'_>, rpo: Option<f64>) -> Evidence {
-    let told = |case: &Case| format!("{}, it loses {}", case.event.opening(), case.outcome.loss_in_words(d));
+    let told = |case: &Case| phrase!("{}, it loses {}", case.event.opening(), case.outcome.loss_in_words(d));
     if let Some(case) = rpo.and_then(|rpo| beyond_rpo(d, rpo)) {
         return Evidence::Refuted {
             text: told(case),
@@ -159,9 +161,9 @@ fn in_failures(d: &DatasetView<'_>, rpo: Option<f64>) -> Evidence {
     let cut = cut.over(copied, |f| {
         Some(match d.restored_interval().filter(|_| rpo.is_some()) {
             Some(interval) => {
-                old_backup(d, &format!("{} reaches every replica, and a backup is taken", f.event()), interval.get())
+                old_backup(d, &phrase!("{} reaches every replica, and a backup is taken", f.event()), interval.get())
             }
-            None => Evidence::Gap(format!("{} reaches every replica, and no backup is that recent", f.event())),
+            None => Evidence::Gap(phrase!("{} reaches every replica, and no backup is that recent", f.event())),
         })
     });
     cut.over(cases(d), |case| {
@@ -176,18 +178,18 @@ fn in_failures(d: &DatasetView<'_>, rpo: Option<f64>) -> Evidence {
                 if d.is_opaque()
                     || is_region && case.outcome.left.is_none() && case.outcome.writes != Writes::Unknown =>
             {
-                Evidence::NoMethod(format!("{}, it is not known which writes are left", event.opening()))
+                Evidence::NoMethod(phrase!("{}, it is not known which writes are left", event.opening()))
             }
             (Lost::Recent, Some(rpo)) if rpo > 0.0 && (d.is_opaque() || matches!(event, Event::Machines(2..))) => {
                 lag_within(d, rpo, inputs.clone())
             }
             (Lost::Recent, _) if d.is_opaque() || matches!(event, Event::Machines(2..)) => Evidence::Gap(told(case)),
             (Lost::All, _) if has_backup && d.backup_off_site().value == Some(true) => {
-                Evidence::Shown(format!("{}, an off-site backup is left", event.opening()), Provenance::new())
+                Evidence::Shown(phrase!("{}, an off-site backup is left", event.opening()), Provenance::new())
             }
             (Lost::All, _) if !inputs.is_proven() => Evidence::pending(inputs.clone()),
             (Lost::All, _) if is_region || d.replication().n().value != Some(1) || d.is_opaque() => Evidence::Gap(
-                format!("{}, no replica is left, and no backup is known to survive that", event.opening()),
+                phrase!("{}, no replica is left, and no backup is known to survive that", event.opening()),
             ),
             _ => return None,
         })
@@ -202,7 +204,7 @@ fn synchronous(judge: &Judge<'_>, d: &DatasetView<'_>, acknowledging: u64, count
     t.extend_except(counted, if is_consensus { &["replication.voters", "replication.w"] } else { &[] });
     let least = r.w().value.filter(|w| r.scheme().value == Some(Scheme::SingleLeaderSyncall) && *w < acknowledging);
     let who = least.map_or_else(|| count(acknowledging, "replica"), |w| format!("all in-sync replicas, at least {w},"));
-    let count = Evidence::Shown(format!("{who} have a write before it is acknowledged"), t);
+    let count = Evidence::Shown(phrase!("{who} have a write before it is acknowledged"), t);
     match judge.searched(&d.at, |c| c.claim.property == Property::NoLoss) {
         Some(Evidence::NoMethod(_)) | None if is_consensus || r.scheme().value == Some(Scheme::LeaderlessQuorum) => {
             count
@@ -217,7 +219,7 @@ fn synchronous(judge: &Judge<'_>, d: &DatasetView<'_>, acknowledging: u64, count
             if careful || !t.is_proven() || r.promotes_in_sync() {
                 count.with(t)
             } else {
-                Evidence::NoMethod("a replica without the write can be promoted; its lag is not bounded".to_owned())
+                Evidence::NoMethod(phrase!("a replica without the write can be promoted; its lag is not bounded"))
             }
         }
     }
@@ -229,9 +231,9 @@ fn within(d: &DatasetView<'_>, rpo: f64, mut t: Provenance) -> Evidence {
         return lag_within(d, rpo, t);
     }
     match t.require(d.backup_interval()).map(Span::get) {
-        Some(ms) if ms <= rpo => Evidence::Shown(format!("a backup is taken every {}", show_ms(ms)), t),
+        Some(ms) if ms <= rpo => Evidence::Shown(phrase!("a backup is taken every {}", show_ms(ms)), t),
         Some(ms) if d.restored_interval().is_some() => old_backup(d, "its only replica is backed up", ms),
-        Some(ms) => Evidence::NoMethod(format!("the backup is {} old, and no other copy is described", show_ms(ms))),
+        Some(ms) => Evidence::NoMethod(phrase!("the backup is {} old, and no other copy is described", show_ms(ms))),
         None => Evidence::pending(t),
     }
 }
@@ -240,7 +242,7 @@ fn old_backup(d: &DatasetView<'_>, cause: &str, ms: f64) -> Evidence {
     let mut inputs = Provenance::new();
     inputs.take(d.backup_interval());
     let entities = vec![d.at, d.at.field("rpo"), d.at.field("backup.interval")];
-    Evidence::Refuted { text: format!("{cause} every {}", show_ms(ms)), inputs, rule: &AT_ODDS, entities }
+    Evidence::Refuted { text: phrase!("{cause} every {}", show_ms(ms)), inputs, rule: &AT_ODDS, entities }
 }
 
 /// The stated maximum of the replication lag against a bound, else its p99.
@@ -248,13 +250,13 @@ pub(super) fn lag_within(d: &DatasetView<'_>, bound: f64, mut t: Provenance) -> 
     let r = d.replication();
     let (lag, name) = match r.async_lag_max().value.filter(|_| r.async_lag_max().stated()) {
         Some(Or::A(most)) => (Some(most), "maximum"),
-        Some(Or::B(_)) => return Evidence::NoMethod("the replication lag has no maximum".to_owned()),
+        Some(Or::B(_)) => return Evidence::NoMethod(phrase!("the replication lag has no maximum")),
         None => (t.require(r.async_lag_p99()), "p99"),
     };
     match lag.map(Span::get) {
-        Some(ms) if ms <= bound => Evidence::Shown(format!("the {name} replication lag is {}", show_ms(ms)), t),
+        Some(ms) if ms <= bound => Evidence::Shown(phrase!("the {name} replication lag is {}", show_ms(ms)), t),
         Some(ms) if t.is_proven() => {
-            Evidence::NoMethod(format!("the lag reaches {}, and no field says how often", show_ms(ms)))
+            Evidence::NoMethod(phrase!("the lag reaches {}, and no field says how often", show_ms(ms)))
         }
         _ => Evidence::pending(t),
     }
@@ -264,14 +266,15 @@ pub(super) fn residency(judge: &mut Judge<'_>) {
     for d in judge.system.datasets() {
         let Some(Or::A(residency)) = d.stated().residency() else { continue };
         let text = match (&residency.allow, &residency.deny) {
-            (Some(allowed), _) => format!("{} stays in {}", d.id, join(allowed, "and")),
-            (None, Some(denied)) => format!("{} stays out of {}", d.id, join(denied, "and")),
+            (Some(allowed), _) => phrase!("{} stays in {}", d.id, Phrase::join(allowed, "and")),
+            (None, Some(denied)) => phrase!("{} stays out of {}", d.id, Phrase::join(denied, "and")),
             (None, None) => continue,
         };
         let mut t = Provenance::new();
         let zones = judge.system.zones_of(&t.require(d.replication().placement()).unwrap_or_default());
         let regions: indexmap::IndexSet<&str> = zones.iter().map(|zone| region_of(zone)).collect();
-        let evidence = Evidence::Shown(format!("its replicas are in {}", join(regions, "and")), t);
+        let evidence =
+            Evidence::Shown(phrase!("its replicas are in {}", Phrase::join(regions.iter().map(Named), "and")), t);
         let subject = Subject { kind: PromiseKind::Residency, slug: "residency", at: d.at, text };
         judge.add(subject, evidence, &|finding| is_about(finding, &d.at));
     }

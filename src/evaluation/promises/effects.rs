@@ -7,7 +7,7 @@ use crate::evaluation::rules::saga::{compensated, is_saga};
 use crate::evaluation::rules::{FindingSummary, PromiseKind};
 use crate::model::brief::catalogue::Ability;
 use crate::model::system::hazards::{Repeat, RepeatedEffect, repeated_effects};
-use crate::text::{count, join};
+use crate::text::count;
 
 pub(super) fn once(judge: &mut Judge<'_>) {
     let w = judge.system;
@@ -18,19 +18,19 @@ pub(super) fn once(judge: &mut Judge<'_>) {
         .zip(c.callee())
     {
         Some((from, to)) => {
-            (c.at, format!("a repeated call from {} to {}", from.id, c.broker().map_or(to.id, |q| q.id)), None)
+            (c.at, phrase!("a repeated call from {} to {}", from.id, c.broker().map_or(to.id, |q| q.id)), None)
         }
-        None => (c.at, format!("a repeated call {}", c.id), None),
+        None => (c.at, phrase!("a repeated call {}", c.id), None),
     });
     let queues = w
         .queues()
         .filter(|q| keyed(q.stated().idempotency()) || *q.stated().delivery() == Some(Delivery::EffectivelyOnce));
-    let queues = queues.map(|q| (q.at, format!("a message of {}", q.id), Some(q.idempotency_mode())));
+    let queues = queues.map(|q| (q.at, phrase!("a message of {}", q.id), Some(q.idempotency_mode())));
     let effects = repeated_effects(w.written());
     for (at, what, mode) in calls.chain(queues) {
         let evidence = deduplicated(judge, &at).unwrap_or_else(|| match mode.and_then(|mode| mode.value) {
             Some(IdempotencyMode::Natural) => {
-                Evidence::Shown("a repeated write changes nothing".to_owned(), Provenance::new())
+                Evidence::Shown(phrase!("a repeated write changes nothing"), Provenance::new())
             }
             _ => Evidence::needs(at.field("idempotency.mode")),
         });
@@ -40,7 +40,7 @@ pub(super) fn once(judge: &mut Judge<'_>) {
             .filter(|_| at.kind == "queue")
             .and_then(|id| w.queue(&id)?.stated().idempotency().as_ref()?.key_source);
         let evidence = match source.filter(|source| *source != IdempotencyKeySource::ClientIntent) {
-            Some(_) => evidence.and(Evidence::NoMethod("a message that is sent again gets a new key".to_owned())),
+            Some(_) => evidence.and(Evidence::NoMethod(phrase!("a message that is sent again gets a new key"))),
             None => evidence,
         };
         // The check of a consumer does not cover what it has a provider do before it fails.
@@ -50,7 +50,7 @@ pub(super) fn once(judge: &mut Judge<'_>) {
             effects.iter().filter(is_own).filter_map(|effect| w.call(&effect.call)).collect_vec();
         let evidence =
             calls.iter().filter(|c| c.is_awaited()).map(|c| at_provider(judge, c)).fold(evidence, Evidence::and);
-        let subject = Subject { kind: PromiseKind::Once, slug: "once", at, text: format!("{what} takes effect once") };
+        let subject = Subject { kind: PromiseKind::Once, slug: "once", at, text: phrase!("{what} takes effect once") };
         let concerns =
             |finding: &FindingSummary| is_about(finding, &at) || calls.iter().any(|c| is_about(finding, &c.at));
         judge.add(subject, evidence, &concerns);
@@ -79,7 +79,7 @@ fn deduplicated(judge: &Judge<'_>, at: &FieldRef) -> Option<Evidence> {
     };
     judge.searched(at, |_| true).map(|evidence| match evidence {
         Evidence::Shown(text, inputs) if !text.is_empty() => {
-            Evidence::Shown(why.to_owned(), inputs).over(untimed, |field| Some(Evidence::needs(field)))
+            Evidence::Shown(why.into(), inputs).over(untimed, |field| Some(Evidence::needs(field)))
         }
         other => other,
     })
@@ -89,7 +89,7 @@ fn deduplicated(judge: &Judge<'_>, at: &FieldRef) -> Option<Evidence> {
 fn at_provider(judge: &Judge<'_>, c: &CallView<'_>) -> Evidence {
     match c.stated().idempotency().as_ref().and_then(|i| i.mode) {
         None => Evidence::needs(c.at.field("idempotency")),
-        Some(IdempotencyMode::None) => Evidence::NoMethod(format!("a redelivery repeats the call {}", c.id)),
+        Some(IdempotencyMode::None) => Evidence::NoMethod(phrase!("a redelivery repeats the call {}", c.id)),
         Some(_) => match judge.searched(&c.at, |_| true) {
             Some(Evidence::Shown(_, inputs)) => Evidence::pending(inputs),
             other => other.unwrap_or_else(|| Evidence::pending(Provenance::new())),
@@ -111,12 +111,15 @@ pub(super) fn locks(judge: &mut Judge<'_>) {
                     }
                     t.require(lock.protects());
                     let checking = t.require(lock.fencing_checked_by()).unwrap_or_default();
-                    Evidence::Shown(format!("the fencing token is checked by {}; {states}", join(&checking, "and")), t)
+                    Evidence::Shown(
+                        phrase!("the fencing token is checked by {}; {states}", Phrase::join(&checking, "and")),
+                        t,
+                    )
                 }
                 Some(searched) => searched,
-                None => Evidence::Shown("the transaction that writes holds it".to_owned(), t),
+                None => Evidence::Shown(phrase!("the transaction that writes holds it"), t),
             };
-        let text = format!("only the holder of {} writes", lock.id);
+        let text = phrase!("only the holder of {} writes", lock.id);
         let subject = Subject { kind: PromiseKind::Exclusion, slug: "one-holder", at: lock.at, text };
         judge.add(subject, evidence, &|finding| is_about(finding, &lock.at));
     }
@@ -125,7 +128,7 @@ pub(super) fn locks(judge: &mut Judge<'_>) {
 pub(super) fn transactions(judge: &mut Judge<'_>) {
     use TxnProtocol as P;
     for x in judge.system.transactions() {
-        let shown = |text: &str| Evidence::Shown(text.to_owned(), Provenance::new());
+        let shown = |text: &str| Evidence::Shown(text.into(), Provenance::new());
         let in_one_store = x.stated().span().is_some_and(|span| span != TxnSpan::CrossService);
         let evidence = match *x.stated().protocol() {
             _ if is_saga(&x) => saga(&x),
@@ -136,16 +139,16 @@ pub(super) fn transactions(judge: &mut Judge<'_>) {
             }
             Some(P::Cas | P::LocalAcid) | None if in_one_store => shown("one store commits it"),
             Some(P::Cas | P::LocalAcid) => Evidence::needs(x.at.field("span")),
-            Some(_) => Evidence::NoMethod("no model covers its protocol".to_owned()),
+            Some(_) => Evidence::NoMethod(phrase!("no model covers its protocol")),
             None => Evidence::needs(x.at.field("protocol")),
         };
         let evidence =
             judge.searched(&x.at, |c| c.claim.property == Property::TornFree).into_iter().fold(evidence, Evidence::and);
         let evidence = evidence.and(by_its_stores(&x));
         let text = match *x.stated().protocol() {
-            _ if is_saga(&x) => format!("{} finishes or is compensated", x.id),
-            Some(P::Outbox) => format!("the write and the message of {} take effect together", x.id),
-            _ => format!("{} takes effect as a whole", x.id),
+            _ if is_saga(&x) => phrase!("{} finishes or is compensated", x.id),
+            Some(P::Outbox) => phrase!("the write and the message of {} take effect together", x.id),
+            _ => phrase!("{} takes effect as a whole", x.id),
         };
         let subject = Subject { kind: PromiseKind::Atomicity, slug: "atomic", at: x.at, text };
         judge.add(subject, evidence, &|finding| is_about(finding, &x.at));
@@ -172,7 +175,7 @@ fn saga(x: &TransactionView<'_>) -> Evidence {
         let modes = w.calls_to(provider.id).map(|call| call.idempotency_mode()).collect_vec();
         match modes.iter().find(|mode| mode.value == Some(IdempotencyMode::None)) {
             Some(mode) if mode.stated() => {
-                return Evidence::Gap(format!(
+                return Evidence::Gap(phrase!(
                     "after a timeout at {}, neither a repeat nor a compensation is safe",
                     provider.id
                 ));
@@ -185,9 +188,9 @@ fn saga(x: &TransactionView<'_>) -> Evidence {
     let parked = steps.iter().any(|(_, step)| step.on_failure == Some(OnFailure::Park));
     let then = if parked { "repeated or handed to a person" } else { "repeated until it succeeds" };
     match steps.len() {
-        0 => Evidence::Shown("as declared, no step comes before its pivot".to_owned(), t),
+        0 => Evidence::Shown(phrase!("as declared, no step comes before its pivot"), t),
         n => Evidence::Shown(
-            format!("as declared, the compensation of {} is idempotent, and is {then}", count(n, "step")),
+            phrase!("as declared, the compensation of {} is idempotent, and is {then}", count(n, "step")),
             t,
         ),
     }
@@ -229,16 +232,16 @@ fn by_its_stores(x: &TransactionView<'_>) -> Evidence {
             Some(Evidence::needs(d.at.field("engine")))
         }
         Some(P::TwoPcXa) => (d.ability(Ability::Prepare) != Some(true))
-            .then(|| Evidence::Gap(format!("{} is not known to prepare a write for a coordinator", d.product_title()))),
+            .then(|| Evidence::Gap(phrase!("{} is not known to prepare a write for a coordinator", d.product_title()))),
         Some(P::Outbox) if d.at == stores[0].at => super::stores::lacking(d, Ability::Transactions),
         Some(P::Cas | P::LocalAcid | P::TwoPcDbInternal | P::Outbox) | None if is_apart(d) && is_in_commit(d) => {
-            Some(Evidence::Gap(format!("no commit covers both {} and {}", stores[0].id, d.id)))
+            Some(Evidence::Gap(phrase!("no commit covers both {} and {}", stores[0].id, d.id)))
         }
         Some(P::Cas | P::LocalAcid) | None
             if *x.stated().span() == Some(TxnSpan::MultiShardOneStore)
                 && d.stated().product().is_some_and(|product| product.kind() == catalogue::Kind::Relational) =>
         {
-            Some(Evidence::Gap(format!("each shard of {} commits on its own", d.id)))
+            Some(Evidence::Gap(phrase!("each shard of {} commits on its own", d.id)))
         }
         Some(P::Cas) if *x.stated().span() == Some(TxnSpan::MultiShardOneStore) => {
             super::stores::lacking(d, Ability::Transactions)

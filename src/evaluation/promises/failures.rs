@@ -5,10 +5,6 @@ use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{Model, tolerance::tolerance};
 use crate::evaluation::numbers::sizing::{Resource, Row, sizing};
 use crate::evaluation::rules::{FindingSummary, PromiseKind, STOPPED};
-use crate::text::some_of;
-
-/// The beginning of each promise about a failure.
-pub(crate) const TOLERATES: &str = "the system tolerates ";
 
 pub(super) fn failures(judge: &mut Judge<'_>) {
     let w = judge.system;
@@ -34,18 +30,7 @@ pub(super) fn failures(judge: &mut Judge<'_>) {
             failure.strikes(&entity)
                 && (is_specific || harmed(failure, &entity) || !tolerated.iter().any(|other| harmed(other, &entity)))
         };
-        let names: Vec<&str> = failure
-            .stated()
-            .scope()
-            .elements()
-            .map(|name| name.split_once('.').map_or(&**name, |(_, id)| id))
-            .collect_vec();
-        let text = match (mode, some_of(names, 2)) {
-            (_, names) if names.is_empty() => format!("{TOLERATES}{}", failure.event()),
-            (FailureMode::DepDown, names) => format!("{TOLERATES}an outage of {names}"),
-            (FailureMode::DepSlow, names) => format!("{TOLERATES}a slowdown of {names}"),
-            (_, names) => format!("{TOLERATES}{} at {names}", failure.event()),
-        };
+        let text = phrase!("the system tolerates {}", tolerated_event(failure));
         let subject = Subject { kind: PromiseKind::of_failure(mode), slug: "survives", at: failure.at, text };
         let is_transparent = *failure.stated().stance() == Some(Stance::TolerateTransparent);
         let short =
@@ -54,6 +39,18 @@ pub(super) fn failures(judge: &mut Judge<'_>) {
         let short = short.or_else(|| super::conditions::backlog(w, failure.at));
         let evidence = evidence(failure, mode).and(super::recovery::after(failure, mode)).over(short, Some);
         judge.add(subject, evidence, &concerns);
+    }
+}
+
+/// "the loss of one zone", "an outage of billing".
+pub(crate) fn tolerated_event(failure: &FailureView<'_>) -> Phrase {
+    let scope = failure.stated().scope().elements();
+    let names = Phrase::some_of(scope.map(|name| Named(name.split_once('.').map_or(&**name, |(_, id)| id))), 2);
+    match failure.stated().mode() {
+        _ if names.is_empty() => Phrase::of(failure.event()),
+        Some(FailureMode::DepDown) => phrase!("an outage of {names}"),
+        Some(FailureMode::DepSlow) => phrase!("a slowdown of {names}"),
+        _ => phrase!("{} at {names}", failure.event()),
     }
 }
 
@@ -70,7 +67,7 @@ fn evidence(failure: &FailureView<'_>, mode: FailureMode) -> Evidence {
                 && !(call.retries() && call.repeats_requests())
                 && call.client_avail_dependency().value != Some(CallClientAvailDependency::Soft);
             is_seen
-                .then(|| Evidence::Gap(format!("{} is not retried after a timeout, so users see each loss", call.id)))
+                .then(|| Evidence::Gap(phrase!("{} is not retried after a timeout, so users see each loss", call.id)))
         }),
         M::PartitionPartial => stable_leaders(failure),
         _ => counted(failure),
@@ -79,16 +76,16 @@ fn evidence(failure: &FailureView<'_>, mode: FailureMode) -> Evidence {
 
 fn counted(failure: &FailureView<'_>) -> Evidence {
     let Some(found) = tolerance(failure) else {
-        return Evidence::NoMethod("no method covers this failure; an experiment can".to_owned());
+        return Evidence::NoMethod(phrase!("no method covers this failure; an experiment can"));
     };
-    if let Some(worst) = found.harms.iter().min_by_key(|harm| !harm.trace.is_proven()) {
+    if let Some(worst) = found.harms.first() {
         let entities = found.harms.iter().map(|harm| harm.at).collect_vec();
         return Evidence::Refuted { text: worst.text.clone(), inputs: worst.trace.clone(), rule: &STOPPED, entities };
     }
     match &found.uncovered {
         Some(why) => Evidence::NoMethod(why.clone()),
         None if found.has_parts || !found.trace.is_proven() => Evidence::Shown(found.evidence(), found.trace.clone()),
-        None => Evidence::NoMethod("the brief has no part that it affects".to_owned()),
+        None => Evidence::NoMethod(phrase!("the brief has no part that it affects")),
     }
 }
 
@@ -120,7 +117,7 @@ fn without_clocks(failure: &FailureView<'_>) -> Evidence {
         );
         if timed || leased(r.read_path()) || d.operations().any(|o| leased(o.read_path())) {
             return if t.is_proven() {
-                Evidence::NoMethod(format!("{} depends on its clocks", d.id))
+                Evidence::NoMethod(phrase!("{} depends on its clocks", d.id))
             } else {
                 Evidence::pending(t)
             };
@@ -130,7 +127,7 @@ fn without_clocks(failure: &FailureView<'_>) -> Evidence {
             && t.take(r.failover_fence_old()) != Some(true)
         {
             return if t.is_proven() {
-                Evidence::NoMethod(format!("a paused leader of {} is not fenced", d.id))
+                Evidence::NoMethod(phrase!("a paused leader of {} is not fenced", d.id))
             } else {
                 Evidence::pending(t)
             };
@@ -143,8 +140,8 @@ fn without_clocks(failure: &FailureView<'_>) -> Evidence {
         .filter(needs_fence)
         .find(|l| l.fencing_token().value != Some(FencingToken::Monotonic))
     {
-        Some(lock) => Evidence::NoMethod(format!("{} depends on its lease", lock.id)),
-        None => Evidence::Shown("no order of writes and no lock depends on a clock".to_owned(), t),
+        Some(lock) => Evidence::NoMethod(phrase!("{} depends on its lease", lock.id)),
+        None => Evidence::Shown(phrase!("no order of writes and no lock depends on a clock"), t),
     }
 }
 
@@ -152,10 +149,10 @@ fn without_clocks(failure: &FailureView<'_>) -> Evidence {
 fn repeatable(w: &System<'_>) -> Evidence {
     let modes = w.calls().map(|c| c.idempotency_mode()).chain(w.queues().map(|q| q.idempotency_mode())).collect_vec();
     match modes.iter().find(|mode| mode.value == Some(IdempotencyMode::None)) {
-        _ if modes.is_empty() => Evidence::NoMethod("the brief has no call and no queue".to_owned()),
-        Some(mode) if mode.stated() => Evidence::NoMethod(format!("{} applies a duplicate again", mode.at.field(""))),
+        _ if modes.is_empty() => Evidence::NoMethod(phrase!("the brief has no call and no queue")),
+        Some(mode) if mode.stated() => Evidence::NoMethod(phrase!("{} applies a duplicate again", mode.at.field(""))),
         Some(mode) => Evidence::needs(mode.at),
-        None => Evidence::Shown("every call and every consumer is idempotent".to_owned(), Provenance::new()),
+        None => Evidence::Shown(phrase!("every call and every consumer is idempotent"), Provenance::new()),
     }
 }
 
@@ -163,7 +160,7 @@ fn repeatable(w: &System<'_>) -> Evidence {
 fn repeated(w: &System<'_>) -> Evidence {
     let mut t = Provenance::new();
     if let Some(q) = w.queues().find(|q| q.delivery().value == Some(Delivery::AtMostOnce)) {
-        return Evidence::NoMethod(format!("{} does not deliver a lost message again", q.id));
+        return Evidence::NoMethod(phrase!("{} does not deliver a lost message again", q.id));
     }
     for call in w.calls().filter(CallView::is_awaited) {
         if !matches!(t.take(call.timeout()), Some(Or::A(_))) {
@@ -171,9 +168,9 @@ fn repeated(w: &System<'_>) -> Evidence {
         }
     }
     if w.calls().next().is_none() && w.queues().next().is_none() {
-        return Evidence::NoMethod("the brief has no call and no queue".to_owned());
+        return Evidence::NoMethod(phrase!("the brief has no call and no queue"));
     }
-    Evidence::Shown("every call times out, and every queue delivers again".to_owned(), t)
+    Evidence::Shown(phrase!("every call times out, and every queue delivers again"), t)
 }
 
 /// A member that reaches only some others neither disrupts nor blocks its group.
@@ -182,11 +179,11 @@ fn stable_leaders(failure: &FailureView<'_>) -> Evidence {
     for r in all.iter().map(DatasetView::replication) {
         let votes = t.take(r.scheme()).is_some_and(Scheme::is_consensus);
         if !(votes && t.take(r.prevote()) == Some(true) && t.take(r.check_quorum()) == Some(true)) {
-            return Evidence::NoMethod(format!("no method covers a partial partition of {}", r.id));
+            return Evidence::NoMethod(phrase!("no method covers a partial partition of {}", r.id));
         }
     }
     if all.is_empty() {
-        return Evidence::NoMethod("the brief has no part that it affects".to_owned());
+        return Evidence::NoMethod(phrase!("the brief has no part that it affects"));
     }
-    Evidence::Shown("each group uses PreVote, and its leader checks its quorum".to_owned(), t)
+    Evidence::Shown(phrase!("each group uses PreVote, and its leader checks its quorum"), t)
 }

@@ -3,22 +3,24 @@
 use super::judge::{Evidence, Judge, Subject};
 use crate::evaluation::flows::{Conclusion, bounded};
 use crate::evaluation::rules::{PromiseKind, VIOLATED};
+use crate::text::{Detail, Phrase, phrase};
 
 pub(super) fn invariants(judge: &mut Judge<'_>) {
     for invariant in &bounded(judge.system).invariants {
         let (at, inputs) = (invariant.at, invariant.inputs.clone());
         let evidence = match &invariant.result {
-            Conclusion::Held => Evidence::Shown(invariant.evidence(), inputs),
-            Conclusion::Proposed(why) => Evidence::Gap(format!("{why}; adapt them, and delete `proposed`")),
-            Conclusion::Weak(why) => Evidence::Gap(why.clone()),
-            Conclusion::NotModelled(why) | Conclusion::Inconclusive(why) => Evidence::NoMethod(why.clone()),
+            Conclusion::Held => Evidence::Shown(invariant.evidence().into(), inputs),
+            Conclusion::Proposed(why) => Evidence::Gap(phrase!("{why}; adapt them, and delete `proposed`")),
+            Conclusion::Weak(why) => Evidence::Gap(why.as_str().into()),
+            Conclusion::NotModelled(why) | Conclusion::Inconclusive(why) => Evidence::NoMethod(why.as_str().into()),
             Conclusion::Violated(ways) => {
                 let open = ways.iter().find(|way| !judge.is_waived(&[at, way.key]));
-                let text = format!("violated {}", open.unwrap_or(&ways[0]).cause);
+                let text = Phrase::of(Detail(format!("violated {}", open.unwrap_or(&ways[0]).cause)));
                 Evidence::Refuted { text, inputs, rule: &VIOLATED, entities: vec![at] }
             }
         };
-        let subject = Subject { kind: PromiseKind::Invariant, slug: "invariant", at, text: invariant.text.clone() };
+        let subject =
+            Subject { kind: PromiseKind::Invariant, slug: "invariant", at, text: invariant.text.as_str().into() };
         judge.add(subject, evidence, &|finding| finding.at.first() == Some(&at));
     }
 }
@@ -29,5 +31,5 @@ pub(super) fn outranking(judge: &Judge<'_>, subject: &Subject) -> Option<Evidenc
     let mut about =
         bounded(judge.system).invariants.iter().filter(|own| is_declared && own.parts.contains(&subject.at));
     let violated = about.find(|own| own.ways().iter().any(|way| !judge.is_waived(&[own.at, way.key])))?;
-    Some(Evidence::Gap(format!("the steps that use it violate {}", violated.at)))
+    Some(Evidence::Gap(phrase!("the steps that use it violate {}", violated.at)))
 }

@@ -24,13 +24,13 @@ pub(super) fn invariants(judge: &mut Judge<'_>) {
             let evidence = searched.into_iter().fold(guarded(&d, invariant, &writes, &transactions), Evidence::and);
             let evidence = match evidence {
                 Evidence::Shown(guard, inputs) if inputs.is_proven() => {
-                    Evidence::NoMethod(format!("as declared, {guard}; write its steps as a flow to check it"))
+                    Evidence::NoMethod(phrase!("as declared, {guard}; write its steps as a flow to check it"))
                 }
                 other => other,
             };
-            let text = format!(
-                "{}: {}",
-                d.id,
+            let text = phrase!(
+                "{}{}",
+                crate::text::Detail(format!("{}: ", d.id)),
                 invariant.text.as_deref().unwrap_or("its invariant holds").trim_end_matches('.')
             );
             let concerns = |finding: &FindingSummary| {
@@ -60,7 +60,7 @@ fn guarded(
     if guard == InvariantGuard::Escrow {
         // A promoted replica that lacks a withdrawal spends that share again.
         let led = Some(d).filter(|d| !d.replication().scheme().value.is_some_and(Scheme::is_multi_writer));
-        return Evidence::Shown("each site spends only its share (escrow)".to_owned(), t).over(led, forgetful);
+        return Evidence::Shown(phrase!("each site spends only its share (escrow)"), t).over(led, forgetful);
     }
     let schemes = writes.iter().map(OperationView::scheme).chain(writes.is_empty().then(|| d.replication().scheme()));
     for scheme in schemes.filter_map(|scheme| t.require(scheme)).collect_vec() {
@@ -70,7 +70,7 @@ fn guarded(
             forks(scheme, d, &mut t)
         };
         if let Some(why) = splits.filter(|_| t.is_proven()) {
-            return Evidence::NoMethod(format!("it holds only while no write is lost: {why}"));
+            return Evidence::NoMethod(phrase!("it holds only while no write is lost: {why}"));
         }
     }
     let needed = match guard {
@@ -89,12 +89,12 @@ fn guarded(
     let is_sharded = d.partitioning().shards().value > Some(1);
     match guard {
         InvariantGuard::UniqueIndex if invariant.kind.is_some_and(|kind| kind != InvariantKind::Uniqueness) => {
-            Evidence::Gap("a unique index enforces only uniqueness".to_owned())
+            Evidence::Gap(phrase!("a unique index enforces only uniqueness"))
         }
         InvariantGuard::Cas | InvariantGuard::SingleKey
             if is_wide || guard == InvariantGuard::Cas && invariant.scope == Some(InvariantScope::Shard) =>
         {
-            Evidence::NoMethod("its guard covers only one key".to_owned())
+            Evidence::NoMethod(phrase!("its guard covers only one key"))
         }
         InvariantGuard::UniqueIndex
             if is_wide
@@ -107,11 +107,11 @@ fn guarded(
             let is = |o: &OperationView<'_>, kind| *o.stated().kind() == Some(kind);
             let compares = guard == InvariantGuard::Cas && writes.iter().any(|o| is(o, OperationKind::Cas));
             let blind = writes.iter().filter(|o| compares && is(o, OperationKind::Write));
-            Evidence::Shown(format!("one place enforces it: {}", guard.in_prose()), t)
-                .over(blind, |o| Some(Evidence::Gap(format!("{}.{} writes without comparing", d.id, o.id))))
+            Evidence::Shown(phrase!("one place enforces it: {}", guard.in_prose()), t)
+                .over(blind, |o| Some(Evidence::Gap(phrase!("{}.{} writes without comparing", d.id, o.id))))
         }
         _ if transactions.is_empty() && invariant.guard == Some(InvariantGuard::None) => {
-            Evidence::Gap("nothing guards it".to_owned())
+            Evidence::Gap(phrase!("nothing guards it"))
         }
         _ if transactions.is_empty() => Evidence::needs(d.at.field(if guard == InvariantGuard::None {
             "invariants.guard"
@@ -125,7 +125,7 @@ fn guarded(
                 let has_phantoms = invariant.kind == Some(InvariantKind::Uniqueness)
                     || x.carried().iter().any(|o| *o.stated().kind() == Some(OperationKind::Scan));
                 if *x.stated().locking_reads() == Some(true) && !has_phantoms {
-                    return Evidence::Shown(format!("{} locks the rows that it reads", x.id), t);
+                    return Evidence::Shown(phrase!("{} locks the rows that it reads", x.id), t);
                 }
                 // Snapshot isolation aborts the second writer of a key, which is enough for an invariant on one key.
                 let least = if invariant.scope == Some(InvariantScope::Key) {
@@ -135,10 +135,10 @@ fn guarded(
                 };
                 match t.take(x.isolation()) {
                     Some(level) if strength(level) >= strength(least) => {
-                        Evidence::Shown(format!("{} runs at {}", x.id, level.in_prose()), t)
+                        Evidence::Shown(phrase!("{} runs at {}", x.id, level.in_prose()), t)
                     }
                     _ if !t.is_proven() => Evidence::pending(t),
-                    _ => Evidence::NoMethod(format!(
+                    _ => Evidence::NoMethod(phrase!(
                         "it depends on the statements of {}, which is not serializable",
                         x.id
                     )),
@@ -146,7 +146,7 @@ fn guarded(
             };
             let outside = |o: &OperationView<'_>| {
                 (o.writes() && transactions_of(o).is_empty())
-                    .then(|| Evidence::Gap(format!("{}.{} is in no transaction", d.id, o.id)))
+                    .then(|| Evidence::Gap(phrase!("{}.{} is in no transaction", d.id, o.id)))
             };
             transactions.iter().map(one).fold(Evidence::pending(t.clone()), Evidence::and).over(writes, outside)
         }

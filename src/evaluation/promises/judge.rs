@@ -1,5 +1,6 @@
 //! Decides the state of a promise from its evidence and from the findings about it.
 
+use crate::text::{Detail, Phrase, phrase};
 use foldhash::HashMap;
 
 use super::{Promise, State};
@@ -13,26 +14,23 @@ use crate::evaluation::rules::{
 use crate::model::system::{FieldRef, Provenance, System};
 use crate::text::number::thousands;
 
-/// The beginning of the evidence of a model check, which its bounds follow.
-pub(crate) const MODEL_HOLDS: &str = "no violation in a model with";
-
 /// The result of a method, whatever the findings say.
 #[derive(Debug)]
 pub(super) enum Evidence {
     /// It shows the promise, if no default among its inputs decides.
-    Shown(String, Provenance),
+    Shown(Phrase, Provenance),
     /// It shows the opposite, with the same reservation. The rule reports that for the entities, unless another does.
-    Refuted { text: String, inputs: Provenance, rule: &'static Rule, entities: Vec<FieldRef> },
+    Refuted { text: Phrase, inputs: Provenance, rule: &'static Rule, entities: Vec<FieldRef> },
     /// The method is missing, for this reason.
-    NoMethod(String),
+    NoMethod(Phrase),
     /// It leaves out a part that the promise depends on, which the text names.
-    Gap(String),
+    Gap(Phrase),
 }
 
 impl Evidence {
     /// Evidence that waits for the deciding inputs.
     pub fn pending(inputs: Provenance) -> Self {
-        Self::Shown(String::new(), inputs)
+        Self::Shown(Phrase::new(), inputs)
     }
 
     pub fn needs(field: FieldRef) -> Self {
@@ -51,7 +49,16 @@ impl Evidence {
             (Self::Shown(first, mut inputs), Self::Shown(second, more)) => {
                 inputs.extend(&more);
                 let both = !first.is_empty() && !second.is_empty() && first != second;
-                Self::Shown(if both { format!("{first}; {second}") } else { first.max(second) }, inputs)
+                Self::Shown(
+                    if both {
+                        phrase!("{first}; {second}")
+                    } else if first.is_empty() {
+                        second
+                    } else {
+                        first
+                    },
+                    inputs,
+                )
             }
         }
     }
@@ -73,7 +80,7 @@ pub(super) struct Subject {
     /// The first part of its id.
     pub slug: &'static str,
     pub at: FieldRef,
-    pub text: String,
+    pub text: Phrase,
 }
 
 pub(super) struct Judge<'a> {
@@ -121,11 +128,15 @@ impl<'a> Judge<'a> {
     pub fn searched(&self, at: &FieldRef, wanted: impl Fn(&Checked) -> bool) -> Option<Evidence> {
         let one = |c: &&Checked| match (&c.found, &c.claim.case) {
             (Some((Verdict::Held, states)), Ok(case)) => Evidence::Shown(
-                format!("{MODEL_HOLDS} {} ({} states)", case.bounds, thousands(*states as f64)),
+                Phrase::of(Detail(format!(
+                    "no violation in a model with {} ({} states)",
+                    case.bounds,
+                    thousands(*states as f64)
+                ))),
                 c.inputs(self.system),
             ),
             (Some((Verdict::Broken(run), _)), _) => Evidence::Refuted {
-                text: run.steps.join("; "),
+                text: Phrase::of(Detail(run.steps.join("; "))),
                 inputs: c.inputs(self.system),
                 rule: &CONTRADICTED,
                 entities: vec![*at],
@@ -133,8 +144,8 @@ impl<'a> Judge<'a> {
             (_, Err(NoModel::NotStated(_))) if !c.claim.trace.missing.is_empty() => {
                 Evidence::needs(c.claim.trace.missing[0])
             }
-            (_, Err(why)) => Evidence::NoMethod(why.to_string()),
-            _ => Evidence::NoMethod("its model is too large for the bounded search; run `dsbench verify`".to_owned()),
+            (_, Err(why)) => Evidence::NoMethod(Phrase::of(why)),
+            _ => Evidence::NoMethod(phrase!("its model is too large for the bounded search; run `dsbench verify`")),
         };
         self.claims.get(at)?.iter().filter(|c| wanted(c)).map(one).reduce(Evidence::and)
     }
@@ -150,13 +161,19 @@ impl<'a> Judge<'a> {
         {
             // The worst finding explains a counterexample; others about that store, such as on its connections, do not.
             let most = if rule.id == CONTRADICTED.id { 1 } else { usize::MAX };
-            findings.extend(self.reporting(rule, entities, inputs.is_proven()).into_iter().take(most));
-        } else if let Evidence::Refuted { inputs, rule, entities, .. } = &evidence
+            findings.extend(self.reporting(subject.kind, rule, entities, inputs.is_proven()).into_iter().take(most));
+        }
+        if let Evidence::Refuted { inputs, rule, entities, .. } = &evidence
             && inputs.is_proven()
-            && findings.iter().all(|(finding, _)| entities.iter().all(|entity| !is_about(finding, entity)))
+            && let Some(first) = entities.first()
+            && findings.iter().all(|(finding, _)| !is_about(finding, first))
         {
             // The first finding is named beside the evidence, so it has to be about the same part.
-            findings.splice(..0, self.reporting(rule, entities, true));
+            let mut own = self.reporting(subject.kind, rule, &entities[..1], true);
+            if own.is_empty() && findings.iter().all(|(finding, _)| entities.iter().all(|at| !is_about(finding, at))) {
+                own = self.reporting(subject.kind, rule, entities, true);
+            }
+            findings.splice(..0, own);
         }
         let refuted = matches!(&evidence, Evidence::Refuted { inputs, .. } if inputs.is_proven());
         let (mut waits_for, mut conditions) = (Vec::new(), Vec::new());
@@ -164,7 +181,7 @@ impl<'a> Judge<'a> {
             findings.retain(|(f, _)| f.grade().is_proven());
             match evidence {
                 Evidence::Refuted { text, .. } if refuted => (State::Broken, text),
-                _ => (State::Broken, findings.first().map_or("", |(f, _)| f.rule.title).to_owned()),
+                _ => (State::Broken, Phrase::of(Detail(findings.first().map_or("", |(f, _)| f.rule.title)))),
             }
         } else {
             waits_for.extend(findings.iter().flat_map(|(f, _)| &f.waits_for));
@@ -208,7 +225,13 @@ impl<'a> Judge<'a> {
     }
 
     /// The findings that report a refutation: those of its rule, else those that made this rule redundant.
-    fn reporting(&self, rule: &Rule, entities: &[FieldRef], is_proven: bool) -> Vec<(&'a FindingSummary, bool)> {
+    fn reporting(
+        &self,
+        kind: PromiseKind,
+        rule: &Rule,
+        entities: &[FieldRef],
+        is_proven: bool,
+    ) -> Vec<(&'a FindingSummary, bool)> {
         let about = |finding: &FindingSummary, exactly: bool| {
             let same = |a: &FieldRef, b: &FieldRef| if exactly { a == b } else { (a.kind, a.id) == (b.kind, b.id) };
             // A stale read of the same store does not explain requests that fail, nor a slow recovery lost writes.
@@ -216,6 +239,7 @@ impl<'a> Judge<'a> {
                 && finding.rule.breaks == [PromiseKind::Consistency]
                 || rule.breaks.contains(&PromiseKind::NoLoss) && finding.rule.breaks == [PromiseKind::Recovery];
             !is_unrelated
+                && !kind.is_smaller_than(finding.rule.breaks)
                 && finding.grade().is_proven() == is_proven
                 && finding.at.iter().any(|at| entities.iter().any(|own| same(at, own)))
         };

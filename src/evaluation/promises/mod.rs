@@ -22,8 +22,7 @@ mod staleness;
 mod stores;
 mod tally;
 
-pub(crate) use failures::TOLERATES;
-pub(crate) use judge::MODEL_HOLDS;
+pub(crate) use failures::tolerated_event;
 pub(crate) use tally::Tally;
 
 use crate::evaluation::model_check::claims::{Checked, bounded};
@@ -31,6 +30,7 @@ use crate::evaluation::numbers::Figure;
 use crate::evaluation::rules::{FindingSummaries, FindingSummary, Judged, PromiseKind, Report};
 use crate::model::system::{FieldRef, System};
 use crate::order::Order;
+use crate::text::{Phrase, phrase};
 use judge::Judge;
 
 use crate::collect::CollectVec;
@@ -70,26 +70,26 @@ pub(crate) struct Promise {
     pub kind: PromiseKind,
     pub at: FieldRef,
     /// As a sentence without a full stop: "orders loses no acknowledged write".
-    pub text: String,
+    pub text: Phrase,
     pub state: State,
     /// The reason for its state: the evidence, the harm, the answer to give, or the method that is missing.
-    pub evidence: String,
+    pub evidence: Phrase,
     /// The findings that break it or leave it open.
     pub findings: Vec<FindingSummary>,
     /// The fields that an open promise waits for.
     pub waits_for: Vec<FieldRef>,
     /// The conditions under which it then holds, where they are known: "a restore takes at most 1h".
-    pub conditions: Vec<String>,
+    pub conditions: Vec<Phrase>,
     /// Whether waivers accept all findings that break it.
     pub is_waived: bool,
 }
 
 impl Promise {
     /// The evidence, and for a broken promise the rule that reports it.
-    pub fn reason(&self) -> String {
+    pub fn reason(&self) -> Phrase {
         match self.findings.first().filter(|_| self.state == State::Broken) {
             Some(first) => {
-                format!("{} ({}{})", self.evidence, first.rule.id, if self.is_waived { ", waived" } else { "" })
+                phrase!("{} ({}{})", self.evidence, first.rule.id, if self.is_waived { ", waived" } else { "" })
             }
             None => self.evidence.clone(),
         }

@@ -20,16 +20,16 @@ pub(super) fn objectives(judge: &mut Judge<'_>) {
         let Some(objective) = objective else {
             // A time limit without its percentile is still a requirement, and must not vanish from the goals.
             if let Some(sli) = sli.filter(|_| !within.is_empty()) {
-                let text = format!("the {} of {name} is{within}", sli.in_prose());
+                let text = phrase!("the {} of {name} is{within}", sli.in_prose());
                 let subject = Subject { kind: PromiseKind::Objective, slug: "objective", at: slo.at, text };
                 judge.add(subject, Evidence::needs(slo.at.field("objective")), &|finding| is_about(finding, &slo.at));
             }
             continue;
         };
         let text = match sli {
-            Some(Sli::Availability) | None => format!("{objective} of the requests of {name} succeed"),
-            Some(Sli::Latency) => format!("{objective} of the requests of {name} end{within}"),
-            Some(other) => format!("the {} of {name} is {objective}{within}", other.in_prose()),
+            Some(Sli::Availability) | None => phrase!("{objective} of the requests of {name} succeed"),
+            Some(Sli::Latency) => phrase!("{objective} of the requests of {name} end{within}"),
+            Some(other) => phrase!("the {} of {name} is {objective}{within}", other.in_prose()),
         };
         let evidence = match &workload {
             Some(x) => calculated(x, sli, objective.get(), judged, judge.figures),
@@ -88,7 +88,7 @@ fn along_path(judge: &Judge<'_>, slo: &SloView<'_>, place: Option<usize>, eviden
         let ms =
             row.levels_for(row.usual?, slo.stated().threshold().as_ref()?.get()).filter(|_| is_reached(&row.at))?;
         let (time, name) = (show_ms(ms), row.name());
-        Some(Evidence::Gap(format!("holds only if the peak lasts at most {time}, because {name} falls behind")))
+        Some(Evidence::Gap(phrase!("holds only if the peak lasts at most {time}, because {name} falls behind")))
     });
     // The wait is calculated for consumers that slow down, but a provider rejects their calls instead.
     let is_overrun = |row: &&Row| {
@@ -96,7 +96,7 @@ fn along_path(judge: &Judge<'_>, slo: &SloView<'_>, place: Option<usize>, eviden
         is_of_age && row.is_of_provider() && row.is_exceeded() && is_reached(&row.at) && is_behind_queue()
     };
     let evidence = evidence.over(sizing(w).rows.iter().filter(is_overrun), |row| {
-        let mut text = format!("holds only if the calls to {} are limited to {}", row.name(), row.cells()[2]);
+        let mut text = phrase!("holds only if the calls to {} are limited to {}", row.name(), row.cells()[2]);
         if let Some(ms) =
             row.usual.zip(*slo.stated().threshold()).and_then(|(load, wait)| row.falls_behind_in(load, wait.get()))
         {
@@ -115,7 +115,7 @@ fn along_path(judge: &Judge<'_>, slo: &SloView<'_>, place: Option<usize>, eviden
     let failing =
         judge.errors().filter(|_| matches!(sli, None | Some(Sli::Availability | Sli::Latency))).find(fails_requests);
     evidence.over(failing, |error| {
-        Some(Evidence::NoMethod(format!("its calculation assumes that healthy parts answer, but {}", error.rule.title)))
+        Some(Evidence::NoMethod(phrase!("its calculation assumes that healthy parts answer, but {}", error.rule.title)))
     })
 }
 
@@ -125,16 +125,16 @@ fn after_burst(row: &Row, slo: &SloView<'_>, workload: Option<&WorkloadView<'_>>
     let burst = if is_peak { "peak" } else { "burst" };
     let condition = match row.budget_per_burst(slo).zip(slo.window().value) {
         Some((used, window)) if exceeds(used, 1.0) => {
-            let text = format!("one {burst} uses at least {} of the error budget of {window}", whole_percent(used));
+            let text = phrase!("one {burst} uses at least {} of the error budget of {window}", whole_percent(used));
             return Evidence::Refuted { text, inputs: row.trace.clone(), rule: &LONG_BACKLOG, entities: vec![row.at] };
         }
         Some((used, window)) => {
-            format!("with at most {} in {window}", count(thousands((1.0 / used).floor().max(1.0)), burst))
+            phrase!("with at most {} in {window}", count(thousands((1.0 / used).floor().max(1.0)), burst))
         }
-        None => format!("if {burst}s are rare"),
+        None => phrase!("if {burst}s are rare"),
     };
     let (name, wait) = (row.name(), &row.cells()[1]);
-    Evidence::Gap(format!("holds only {condition}: after one, the wait in {name} is {wait} ({})", row.because))
+    Evidence::Gap(phrase!("holds only {condition}: after one, the wait in {name} is {wait} ({})", row.because))
 }
 
 /// The requests that fail at the peak although every part is up, if they alone exceed the error budget.
@@ -144,9 +144,9 @@ fn unserved(x: &WorkloadView<'_>, objective: f64) -> Option<Evidence> {
     let limits = healthy(w).limits.iter().filter(|limit| limit.is_needed && model.needs(&x.at, limit.part));
     match limits.max_by(|a, b| a.lost.total_cmp(&b.lost)).filter(|_| failing >= (1.0 - objective) * (1.0 - 1e-9)) {
         Some(limit) => {
-            Some(Evidence::Gap(format!("{} of the requests fail at the peak: {}", percent(failing), limit.text(w))))
+            Some(Evidence::Gap(phrase!("{} of the requests fail at the peak: {}", percent(failing), limit.text(w))))
         }
-        None => Some(Evidence::NoMethod(format!(
+        None => Some(Evidence::NoMethod(phrase!(
             "its calculation leaves out {}",
             unread(w, &|part| model.needs(&x.at, part)).or_else(|| lock_on_path(x))?
         ))),
@@ -171,9 +171,10 @@ fn calculated(
     figures: &[Figure],
 ) -> Evidence {
     let lacks_availability = judged.lacks_availability();
-    let Achievable { slo, gives, verdict, cause, mut trace } = judged;
+    let cause = judged.cause_in_words();
+    let Achievable { slo, gives, verdict, mut trace, .. } = judged;
     let value = gives.map(|given| given.words(false));
-    let text = value.as_ref().map_or_else(|| cause.clone(), |value| format!("{value}: {cause}"));
+    let text = value.as_ref().map_or_else(|| cause.clone(), |value| phrase!("{value}: {cause}"));
     let is_availability = matches!(sli, Some(Sli::Availability) | None);
     if is_availability && x.stated().entry_service().is_none() {
         return Evidence::needs(x.at.field("entry_service"));
@@ -190,9 +191,9 @@ fn calculated(
                 trace.assumed().filter(|input| is_sla(&input.at)).filter_map(|input| x.system().dataset(&input.at.id?));
             let slas: indexmap::IndexSet<&str> = slas.map(|d| d.product_title()).collect();
             let by = if slas.is_empty() {
-                String::new()
+                Phrase::new()
             } else {
-                format!(", with the SLA of {}", crate::text::join(slas, "and"))
+                phrase!(", with the SLA of {}", Phrase::join(slas, "and"))
             };
             Evidence::Shown(text + &by + &uncertain(x, objective), without_infrastructure(&trace))
         }

@@ -31,7 +31,7 @@ pub(super) fn peak(judge: &mut Judge<'_>) {
             .iter()
             .filter(|row| row.field.field == "max_connections" && row.has.is_some() && is_reached(&row.at));
         let evidence = evidence.over(uncounted, |row| {
-            Some(Evidence::Gap(format!("the connections to {} are not counted; state {}", row.name(), row.doubt?)))
+            Some(Evidence::Gap(phrase!("the connections to {} are not counted; state {}", row.name(), row.doubt?)))
         });
         let on_path = |at: &FieldRef| match (at.kind, at.id) {
             ("service", Some(id)) => reaches(&id),
@@ -45,13 +45,13 @@ pub(super) fn peak(judge: &mut Judge<'_>) {
             _ => true,
         };
         let subject =
-            Subject { kind: PromiseKind::Load, slug: "peak", at: x.at, text: format!("{} is served at {peak}", x.id) };
+            Subject { kind: PromiseKind::Load, slug: "peak", at: x.at, text: phrase!("{} is served at {peak}", x.id) };
         judge.add(subject, evidence, &|finding| finding.at.iter().any(on_path));
     }
     for q in w.queues().filter(|q| !covered.contains(&q.at)) {
         let Some(rate) = *q.stated().rate_in() else { continue };
         let subject =
-            Subject { kind: PromiseKind::Load, slug: "peak", at: q.at, text: format!("{} keeps up with {rate}", q.id) };
+            Subject { kind: PromiseKind::Load, slug: "peak", at: q.at, text: phrase!("{} keeps up with {rate}", q.id) };
         judge.add(subject, drained(&q), &|finding| is_about(finding, &q.at));
     }
 }
@@ -97,14 +97,14 @@ fn within_limits(x: &WorkloadView<'_>) -> Evidence {
     });
     let backlogs = result.backlogs.iter().filter(|backlog| w.network().part(&backlog.consumer).is_some_and(is_reached));
     let evidence = evidence.over(backlogs, |backlog| {
-        Some(Evidence::NoMethod(format!(
+        Some(Evidence::NoMethod(phrase!(
             "{} of the messages of {} are left over",
             whole_percent(backlog.share),
             backlog.queue.id?
         )))
     });
     evidence
-        .over(unread(w, &is_reached), |field| Some(Evidence::NoMethod(format!("its calculation leaves out {field}"))))
+        .over(unread(w, &is_reached), |field| Some(Evidence::NoMethod(phrase!("its calculation leaves out {field}"))))
 }
 
 /// The limits that are worded for one promise.
@@ -135,7 +135,7 @@ fn within_capacity(x: &WorkloadView<'_>) -> Evidence {
             None if s.needs_capacity() => t.wait_for(s.at.field("capacity")),
             None if !s.is_external() || s.rate_limit().is_some() => {}
             None if rate > MODEST_RATE => t.wait_for(s.at.field("capacity")),
-            None => quotas.push(format!("the quota of {} is assumed to allow {}", s.id, per_s(rate))),
+            None => quotas.push(phrase!("the quota of {} is assumed to allow {}", s.id, per_s(rate))),
         }
     }
     let busiest = known.iter().copied().max_by(|a, b| a.1.total_cmp(&b.1).then_with(|| b.0.text().cmp(a.0.text())));
@@ -143,19 +143,19 @@ fn within_capacity(x: &WorkloadView<'_>) -> Evidence {
     let scope = if has_queue { "apart from consumers, " } else { "" };
     let services = match busiest {
         Some((id, used)) if used >= 1.0 && t.is_proven() && Model::of(w).is_awaited(w.graph.index[&id]) => {
-            Evidence::NoMethod(format!("{id} runs at {} at the peak", whole_percent(used)))
+            Evidence::NoMethod(phrase!("{id} runs at {} at the peak", whole_percent(used)))
         }
         Some((id, used)) if exceeds(used, 1.0) && t.is_proven() => Evidence::Shown(
-            format!("{id} gets {} of its capacity, so a backlog builds during the peak", whole_percent(used)),
+            phrase!("{id} gets {} of its capacity, so a backlog builds during the peak", whole_percent(used)),
             t,
         ),
         Some((_, used)) if is_tied(used) => {
-            Evidence::Shown(format!("{scope}no service runs above {}", whole_percent(used)), t)
+            Evidence::Shown(phrase!("{scope}no service runs above {}", whole_percent(used)), t)
         }
         Some((id, used)) => {
-            Evidence::Shown(format!("{scope}the busiest service, {id}, runs at {}", whole_percent(used)), t)
+            Evidence::Shown(phrase!("{scope}the busiest service, {id}, runs at {}", whole_percent(used)), t)
         }
-        None if t.is_proven() && !has_queue => Evidence::NoMethod("no service on its path has a capacity".to_owned()),
+        None if t.is_proven() && !has_queue => Evidence::NoMethod(phrase!("no service on its path has a capacity")),
         None => Evidence::pending(t),
     };
     let stores = w
@@ -170,7 +170,7 @@ fn within_capacity(x: &WorkloadView<'_>) -> Evidence {
     let limited: foldhash::HashSet<_> = limited.map(|row| row.at.id).collect();
     let stores = stores.map(|(part, at)| {
         let assumed = if limited.contains(&at.id) { "" } else { " (assumed to fit)" };
-        format!("{} gets {}{assumed}", at.name(), per_s(result.admitted[part]))
+        phrase!("{} gets {}{assumed}", at.name(), per_s(result.admitted[part]))
     });
     services.over(stores.chain(quotas), |text| Some(Evidence::Shown(text, Provenance::new())))
 }
@@ -187,20 +187,20 @@ fn drained(q: &QueueView<'_>) -> Evidence {
     let mut t = load.trace;
     t.extend(&done.trace);
     if load.average >= done.per_s && t.is_proven() {
-        return Evidence::NoMethod(format!(
+        return Evidence::NoMethod(phrase!(
             "{} receives {} and processes {}",
             q.id,
             per_s(load.average),
             per_s(done.per_s)
         ));
     }
-    let shown = format!("the consumers of {} can process {}", q.id, per_s(done.per_s));
+    let shown = phrase!("the consumers of {} can process {}", q.id, per_s(done.per_s));
     let items = q.time_to_fill(&mut Provenance::new()).map(|(ms, usual)| ms * usual / 1000.0);
     match items.filter(|_| exceeds(load.proven, done.per_s)).map(|items| 1000.0 * items / (load.proven - done.per_s)) {
         Some(ms) if ms < SHORTEST_PEAK_MS => {
-            Evidence::NoMethod(format!("{shown}, so its peak of {} fills it in {}", per_s(load.proven), show_ms(ms)))
+            Evidence::NoMethod(phrase!("{shown}, so its peak of {} fills it in {}", per_s(load.proven), show_ms(ms)))
         }
-        Some(ms) => Evidence::Shown(format!("{shown}, and it holds a peak of {}", show_ms(ms)), t),
+        Some(ms) => Evidence::Shown(phrase!("{shown}, and it holds a peak of {}", show_ms(ms)), t),
         None => Evidence::Shown(shown, t),
     }
 }

@@ -22,13 +22,13 @@ fn of_fault(w: &System<'_>, tried: &Tried, is_subject: bool) -> Evidence {
     match &tried.outcome {
         Outcome::Fails(collapse) if !collapse.is_passing => {
             let calls = collapse.parts.iter().filter_map(|at| at.id).flat_map(|id| w.calls_to(id.text())).map(|c| c.at);
-            let text = format!("if {}, it does not recover", tried.fault.title());
+            let text = phrase!("if {}, it does not recover", tried.fault.in_words());
             let entities = collapse.parts.iter().copied().chain(calls).collect_vec();
             Evidence::Refuted { text, inputs: Provenance::new(), rule: &NO_RECOVERY, entities }
         }
-        Outcome::Fails(_) | Outcome::Near(_) => Evidence::NoMethod(
-            "its recovery is too near the limit for a short simulation; run `dsbench simulate`".to_owned(),
-        ),
+        Outcome::Fails(_) | Outcome::Near(_) => Evidence::NoMethod(phrase!(
+            "its recovery is too near the limit for a short simulation; run `dsbench simulate`"
+        )),
         Outcome::Open(fields) if is_subject => Evidence::pending(waiting_for(fields)),
         // Most clients retry a timeout, so a recovery that may depend on the opposite shows nothing.
         Outcome::Open(fields) => {
@@ -36,20 +36,20 @@ fn of_fault(w: &System<'_>, tried: &Tried, is_subject: bool) -> Evidence {
                 |at: &&FieldRef| w.call(at.name()).and_then(|call| call.caller()).is_some_and(|s| !s.only_consumes());
             Evidence::pending(waiting_for(fields.iter().filter(|at| at.field == "retry_on").filter(is_of_requests)))
         }
-        Outcome::NotChecked(why) if is_subject => Evidence::NoMethod(why.clone()),
+        Outcome::NotChecked(why) if is_subject => Evidence::NoMethod(why.as_str().into()),
         Outcome::Recovers(ms, thanks_to) if is_subject => {
-            let time = if *ms > 0.0 { format!("within {}", roughly(*ms)) } else { "at once".to_owned() };
-            let reason = thanks_to.as_ref().map(|words| format!(", only because of {words}")).unwrap_or_default();
+            let time = if *ms > 0.0 { phrase!("within {}", roughly(*ms)) } else { phrase!("at once") };
+            let reason = thanks_to.as_ref().map(|words| phrase!(", only because of {words}")).unwrap_or_default();
             // The backlog of the whole outage takes longer than that of a short run.
             let mut rows =
                 sizing(w).rows.iter().filter(|row| row.failure.is_some_and(|at| tried.failures.contains(&at)));
             let is_cut = rows.any(|row| matches!(row.subject, Subject::Outage(ms) if ms > tried.fault.length_ms));
             let length =
-                if is_cut { format!(" of its first {}", roughly(tried.fault.length_ms)) } else { String::new() };
-            Evidence::Shown(format!("a simulation{length} recovers {time}{reason}"), lacks)
+                if is_cut { phrase!(" of its first {}", roughly(tried.fault.length_ms)) } else { Phrase::new() };
+            Evidence::Shown(phrase!("a simulation{length} recovers {time}{reason}"), lacks)
         }
         Outcome::Fits(worst) if is_subject => Evidence::Shown(
-            format!("afterwards retries can raise the utilisation to at most {}", whole_percent(*worst)),
+            phrase!("afterwards retries can raise the utilisation to at most {}", whole_percent(*worst)),
             lacks,
         ),
         _ => Evidence::pending(Provenance::new()),
@@ -65,7 +65,7 @@ fn by_arithmetic(failure: &FailureView<'_>) -> Evidence {
         let is_retried = w.calls_to(s.id).any(|call| call.broker().is_none());
         let most = s.load().capacity.filter(|most| exceeds(load, *most) && is_retried)?;
         let (load, most) = (per_s(load), per_s(most));
-        Some(format!("retries raise the load of {} to {load}, above its {most}; run `dsbench simulate`", s.id))
+        Some(phrase!("retries raise the load of {} to {load}, above its {most}; run `dsbench simulate`", s.id))
     };
     let mut struck = w.services().filter(|s| failure.stated().scope().is_none() || failure.names(&s.at));
     struck.find_map(overloaded).map_or_else(|| Evidence::pending(Provenance::new()), Evidence::NoMethod)
@@ -81,13 +81,15 @@ pub(super) fn after(failure: &FailureView<'_>, mode: FailureMode) -> Evidence {
         match &tried.outcome {
             _ if is_dependency && !decides && !is_measured => found.and(by_arithmetic(failure)),
             // Neither arithmetic nor a run cleared it. Once another fault has shown a collapse, that is the finding.
-            Outcome::NotChecked(why) if evidence(w).collapses().next().is_none() => Evidence::NoMethod(why.clone()),
+            Outcome::NotChecked(why) if evidence(w).collapses().next().is_none() => {
+                Evidence::NoMethod(why.as_str().into())
+            }
             _ => found,
         }
     };
     let own = evidence(w).faults.iter().filter(|tried| tried.failures.contains(&failure.at));
     own.map(one).reduce(Evidence::and).unwrap_or_else(|| match mode {
-        FailureMode::Overload => Evidence::NoMethod("it needs a full simulation; run `dsbench simulate`".to_owned()),
+        FailureMode::Overload => Evidence::NoMethod(phrase!("it needs a full simulation; run `dsbench simulate`")),
         _ if is_dependency => by_arithmetic(failure),
         _ => Evidence::pending(Provenance::new()),
     })

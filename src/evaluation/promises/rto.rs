@@ -18,7 +18,7 @@ pub(super) fn recovery(judge: &mut Judge<'_>) {
             kind: PromiseKind::Recovery,
             slug: "back-within",
             at: d.at,
-            text: format!("{} recovers within {rto}", d.id),
+            text: phrase!("{} recovers within {rto}", d.id),
         };
         let holds = |lock: &LockView<'_>| lock.stated().protects().elements().any(|p| p.id == *d.id);
         let of_lock = |at: &FieldRef| {
@@ -34,8 +34,10 @@ pub(super) fn recovery(judge: &mut Judge<'_>) {
             .copied()
             .filter(|row| row.has_restore() || row.doubt == Some(d.backup_restore_time().at))
             .max_by_key(|row| row.weight);
-        let is_timed =
-            |outcome: &Outcome| outcome.writes == Writes::ByHand || outcome.lost == Lost::All && restore.is_some();
+        let is_timed = |outcome: &Outcome| {
+            outcome.writes == Writes::ByHand
+                || outcome.lost == Lost::All && restore.is_some_and(|row| row.weight == Weight::Error)
+        };
         let evidence =
             failover(&d, rto.get(), restore).over(cases(&d), |Case { event, outcome, .. }| match &outcome.writes {
                 _ if !outcome.inputs.is_proven() => Some(Evidence::pending(outcome.inputs.clone())),
@@ -43,18 +45,18 @@ pub(super) fn recovery(judge: &mut Judge<'_>) {
                 _ if is_timed(outcome) => None,
                 Writes::Uncovered(why) => Some(Evidence::NoMethod(why.clone())),
                 Writes::ByHand | Writes::Stop { .. } => {
-                    Some(Evidence::NoMethod(format!("{}, writes {}", event.opening(), outcome.writes_in_words(&d))))
+                    Some(Evidence::NoMethod(phrase!("{}, writes {}", event.opening(), outcome.writes_in_words(&d))))
                 }
             });
         let evidence = evidence.over(tolerated(&d), |f| match ((*f.stated().mode())?, *f.stated().detect()) {
             (FailureMode::DepDown | FailureMode::DepSlow | FailureMode::Overload, _) => None,
             (_, Some(detect)) if detect.get() >= rto.get() => {
-                Some(Evidence::Gap(format!("{} is noticed only after {detect}", f.event())))
+                Some(Evidence::Gap(phrase!("{} is noticed only after {detect}", f.event())))
             }
             (FailureMode::DiskStall, Some(detect)) => {
                 let total = detect.get() + takeover(d.system(), &d, &mut Provenance::new())?.ok()?.longest;
                 (total > rto.get()).then(|| {
-                    Evidence::Gap(format!("noticing {} and a failover take up to {}", f.event(), show_ms(total)))
+                    Evidence::Gap(phrase!("noticing {} and a failover take up to {}", f.event(), show_ms(total)))
                 })
             }
             (FailureMode::ConfigPush, _) => f
@@ -63,17 +65,17 @@ pub(super) fn recovery(judge: &mut Judge<'_>) {
                 .as_ref()?
                 .p50
                 .filter(|time| time.get() > rto.get())
-                .map(|time| Evidence::Gap(format!("{} reaches every replica, and lasts {time}", f.event()))),
+                .map(|time| Evidence::Gap(phrase!("{} reaches every replica, and lasts {time}", f.event()))),
             (FailureMode::PartitionPartial, _)
                 if [d.replication().prevote(), d.replication().check_quorum()]
                     .iter()
                     .any(|on| on.value == Some(false)) =>
             {
-                Some(Evidence::Gap(format!("{} can keep it without a stable leader", f.event())))
+                Some(Evidence::Gap(phrase!("{} can keep it without a stable leader", f.event())))
             }
             (FailureMode::OperatorError, _) => restore
                 .is_none()
-                .then(|| Evidence::NoMethod(format!("{} needs a restore, and no backup is stated", f.event()))),
+                .then(|| Evidence::NoMethod(phrase!("{} needs a restore, and no backup is stated", f.event()))),
             (FailureMode::DiskStall, None) => Some(Evidence::needs(f.at.field("detect"))),
             _ => None,
         });
@@ -103,7 +105,7 @@ pub(super) fn recovery(judge: &mut Judge<'_>) {
 
 /// The evidence of a row of the table of capacity.
 fn timed(row: &Row) -> Evidence {
-    let text = format!(
+    let text = phrase!(
         "{}{}",
         row.because,
         row.need
@@ -114,7 +116,7 @@ fn timed(row: &Row) -> Evidence {
         _ if row.is_exceeded() && row.weight > Weight::Advice => {
             Evidence::Refuted { text, inputs: row.trace.clone(), rule: &SLOW_RECOVERY, entities: vec![row.at] }
         }
-        _ if row.is_exceeded() => Evidence::Shown(format!("but not after every failure: {text}"), Provenance::new()),
+        _ if row.is_exceeded() => Evidence::Shown(phrase!("but not after every failure: {text}"), Provenance::new()),
         Some(field) => Evidence::needs(field),
 
         None => Evidence::Shown(text, row.trace.clone()),
@@ -125,11 +127,15 @@ fn failover(d: &DatasetView<'_>, rto: f64, restore: Option<&Row>) -> Evidence {
     let (w, r, mut t) = (d.system(), d.replication(), Provenance::new());
     let Some(scheme) = t.require(r.scheme()).filter(|_| t.is_proven()) else { return Evidence::pending(t) };
     let is_managed = d.is_opaque();
+    // A product alone does not say that there is a replica to fail over to.
+    if !is_managed && !r.is_described() && scheme.has_leader() && r.failover_mode().value == Some(FailoverMode::Auto) {
+        return Evidence::needs(d.at.field("replication.n"));
+    }
     let one = Outcome::of(d, &Event::Machines(1));
     match &one.writes {
         Writes::Continue if is_managed => {
             return Evidence::Shown(
-                format!("{} has no failover that its customers wait for, as its provider documents", d.product_title()),
+                phrase!("{} has no failover that its customers wait for, as its provider documents", d.product_title()),
                 t,
             );
         }
@@ -137,7 +143,7 @@ fn failover(d: &DatasetView<'_>, rto: f64, restore: Option<&Row>) -> Evidence {
             return Evidence::pending(one.inputs);
         }
         Writes::Stop { text, .. } if one.inputs.is_proven() && r.n().value > Some(1) && !scheme.is_multi_writer() => {
-            return Evidence::NoMethod(format!("without one machine, {text}"));
+            return Evidence::NoMethod(phrase!("without one machine, {text}"));
         }
         _ => {}
     }
@@ -147,7 +153,7 @@ fn failover(d: &DatasetView<'_>, rto: f64, restore: Option<&Row>) -> Evidence {
     {
         let restored = restore.filter(|row| row.weight == Weight::Error && d.stated().backup().is_some());
         return restored.map_or_else(
-            || Evidence::NoMethod("no replica takes over, and no backup replaces it".to_owned()),
+            || Evidence::NoMethod(phrase!("no replica takes over, and no backup replaces it")),
             |_| Evidence::pending(t),
         );
     }
@@ -160,14 +166,14 @@ fn failover(d: &DatasetView<'_>, rto: f64, restore: Option<&Row>) -> Evidence {
             return Evidence::needs(d.at.field("replication.failover.promotion"));
         };
         let ms = promotion.get() + stated.detect.map_or(0.0, Span::get);
-        return Evidence::Shown(format!("a person promotes a replica within {}", show_ms(ms)), t);
+        return Evidence::Shown(phrase!("a person promotes a replica within {}", show_ms(ms)), t);
     }
     if scheme.is_multi_writer() {
         return match d.quorums(&mut t) {
             Some(quorums) if quorums.tolerance() == 0 => {
-                Evidence::NoMethod("its quorum needs every replica, and no field holds the time of a repair".to_owned())
+                Evidence::NoMethod(phrase!("its quorum needs every replica, and no field holds the time of a repair"))
             }
-            _ => Evidence::Shown("it has no leader, so the other replicas go on at once".to_owned(), t),
+            _ => Evidence::Shown(phrase!("it has no leader, so the other replicas go on at once"), t),
         };
     }
     let mut timers = Provenance::new();
@@ -182,28 +188,28 @@ fn failover(d: &DatasetView<'_>, rto: f64, restore: Option<&Row>) -> Evidence {
     let stated = [r.election_timeout(), r.failover_detect()].iter().any(Known::stated);
     t.include(&timers, (ms - later) * if stated { 1.25 } else { PLAUSIBLE } > rto);
     if ms > rto {
-        return Evidence::NoMethod(format!("a failover takes about {}", show_ms(ms)));
+        return Evidence::NoMethod(phrase!("a failover takes about {}", show_ms(ms)));
     }
     if !stated && d.has_known_product() && one.shown_pause(d).is_none() {
         let text =
-            format!("its timers are not stated, but {PLAUSIBLE} times a usual election of {} would fit", show_ms(ms));
+            phrase!("its timers are not stated, but {PLAUSIBLE} times a usual election of {} would fit", show_ms(ms));
         return Evidence::Shown(text, t);
     }
     let rare = r
         .fact(|fact| fact.rare.as_ref())
         .map(|rare| (ms + rare.adds.ms(), rare.cause.as_str()))
         .or(found.and_then(|time| time.rare));
-    let rare = rare.map_or_else(String::new, |(ms, cause)| format!(", or {} if {cause}", show_ms(ms)));
+    let rare = rare.map_or_else(Phrase::new, |(ms, cause)| phrase!(", or {} if {cause}", show_ms(ms)));
     if r.fact(|fact| fact.failover).is_some() && r.failover_detect().origin != Origin::Stated {
         return Evidence::Shown(
-            format!("a failover typically takes up to {}, as its provider documents{rare}", show_ms(ms)),
+            phrase!("a failover typically takes up to {}, as its provider documents{rare}", show_ms(ms)),
             t,
         );
     }
     // One measured time is no upper bound.
     let is_measured = r.failover_detect().origin == Origin::Stated && !found.is_some_and(|time| time.is_range());
     Evidence::Shown(
-        format!("a failover takes {} {}{rare}", if is_measured { "about" } else { "up to" }, show_ms(ms)),
+        phrase!("a failover takes {} {}{rare}", if is_measured { "about" } else { "up to" }, show_ms(ms)),
         t,
     )
 }

@@ -25,7 +25,7 @@ pub(super) fn staleness(judge: &mut Judge<'_>) {
             kind: PromiseKind::Staleness,
             slug: "bounded-age",
             at: d.at,
-            text: format!("reads of {} are at most {bound} stale", d.id),
+            text: phrase!("reads of {} are at most {bound} stale", d.id),
         };
         judge.add(subject, evidence, &|finding| is_about(finding, &d.at) || is_about_cache(finding, &d, None));
     }
@@ -39,8 +39,7 @@ pub(super) fn fresh(d: &DatasetView<'_>, read: Option<&OperationView<'_>>, bound
         (lag_within(d, bound, t).over(read, |o| cut_off_replica(o, bound)), lag.map_or(0.0, Span::get))
     } else {
         (
-            Evidence::Shown("the leader answers the reads".to_owned(), t)
-                .over(cases(d), |case| replaced_leader(d, case)),
+            Evidence::Shown(phrase!("the leader answers the reads"), t).over(cases(d), |case| replaced_leader(d, case)),
             0.0,
         )
     };
@@ -51,7 +50,7 @@ pub(super) fn fresh(d: &DatasetView<'_>, read: Option<&OperationView<'_>>, bound
         destinations(&q, &mut Provenance::new()).iter().find(|target| target.at == d.at)?;
         let Some(wait) = wait_ms(&q) else { return Some(Evidence::needs(q.at.field("rate_out"))) };
         total += wait;
-        (wait > 0.0 && total > bound).then(|| Evidence::Gap(format!("its updates wait in the backlog of {}", q.id)))
+        (wait > 0.0 && total > bound).then(|| Evidence::Gap(phrase!("its updates wait in the backlog of {}", q.id)))
     });
     source.and(caches::age(&caches::before(d, read), total, bound))
 }
@@ -62,7 +61,7 @@ fn cut_off_replica(read: &OperationView<'_>, bound: f64) -> Option<Evidence> {
             && !read.dataset.replication().async_lag_max().stated();
     let cuts = tolerated(&read.dataset).filter(|f| answers && *f.stated().mode() == Some(FailureMode::PartitionFull));
     let time = cuts.filter_map(|f| f.stated().duration().as_ref()?.p50).find(|time| time.get() > bound)?;
-    Some(Evidence::Gap(format!("a cut-off replica goes on answering for {time}")))
+    Some(Evidence::Gap(phrase!("a cut-off replica goes on answering for {time}")))
 }
 
 /// A minimum of replicas stops the writes of an unfenced leader, but not its reads.
@@ -71,7 +70,7 @@ fn replaced_leader(d: &DatasetView<'_>, case: &Case) -> Option<Evidence> {
         matches!(case.event, Event::Partition(..) | Event::Isolated) && case.outcome.writes == Writes::AfterFailover;
     let fence = d.replication().failover_fence_old();
     (is_replaced && fence.stated() && fence.value == Some(false))
-        .then(|| Evidence::Gap(format!("{}, the old leader goes on answering", case.event.opening())))
+        .then(|| Evidence::Gap(phrase!("{}, the old leader goes on answering", case.event.opening())))
 }
 
 /// The wait behind the stated backlog of a queue; it has no bound if the peak exceeds its rate.

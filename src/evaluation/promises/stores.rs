@@ -9,9 +9,9 @@ use crate::model::brief::catalogue::Ability;
 pub(super) fn lacking(d: &DatasetView<'_>, ability: Ability) -> Option<Evidence> {
     let title = d.stated().product().filter(|product| *product != StoreProduct::Other)?.title();
     match d.ability(ability) {
-        Some(false) => Some(Evidence::Gap(format!("{title} has no {}", ability.in_prose()))),
+        Some(false) => Some(Evidence::Gap(phrase!("{title} has no {}", ability.in_prose()))),
         None if ability != Ability::ConditionalWrites => {
-            Some(Evidence::Gap(format!("the record of {title} lists no {}", ability.in_prose())))
+            Some(Evidence::Gap(phrase!("the record of {title} lists no {}", ability.in_prose())))
         }
         _ => None,
     }

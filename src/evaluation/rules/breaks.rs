@@ -56,6 +56,13 @@ impl PromiseKind {
         }
     }
 
+    /// Whether a rule that breaks some kinds is only about larger losses than this one.
+    pub(crate) fn is_smaller_than(self, breaks: &[Self]) -> bool {
+        let places = Self::MachineLoss..=Self::RegionLoss;
+        let smallest = breaks.iter().filter(|kind| places.contains(kind)).min();
+        places.contains(&self) && smallest.is_some_and(|smallest| self < *smallest)
+    }
+
     pub(crate) fn is_failure(self) -> bool {
         (Self::MachineLoss..=Self::OtherFailure).contains(&self)
     }

@@ -7,6 +7,7 @@ use crate::model::brief::{
 };
 use crate::model::system::facts::{DatasetView, OperationView};
 use crate::model::system::{FieldRef, Known, Origin, Provenance};
+use crate::text::{Named, Phrase};
 
 /// Writes a field of an entity.
 pub(super) fn set(at: &FieldRef, field: &'static str, value: impl Into<Value>) -> Edit {
@@ -24,8 +25,8 @@ pub(super) fn zero_rpo(d: &DatasetView<'_>, t: &mut Provenance) -> bool {
 }
 
 /// `orders.place`.
-pub(super) fn named(o: &OperationView<'_>) -> String {
-    format!("{}.{}", o.dataset.id, o.id)
+pub(super) fn named(o: &OperationView<'_>) -> Phrase {
+    Phrase::of(Named(format!("{}.{}", o.dataset.id, o.id)))
 }
 
 /// Whether a replica cannot provide a level during a network partition. Classes after Bailis et al., Highly Available

@@ -1,10 +1,12 @@
 //! Suggested fixes and their order. A fix changes the design, a stated fact or a promise. Fixes are listed in that
 //! order, smallest first, so that keeping a promise comes before weakening it.
 
+use super::Finding;
 use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Edit, Value};
 use crate::model::system::{System, Unavailable, consistency_levels, totals};
 use crate::order::Order;
+use crate::text::{Named, Phrase, phrase};
 
 /// One way to resolve a finding, as edits of the brief.
 #[derive(Debug, Clone, PartialEq)]
@@ -17,6 +19,40 @@ pub struct Fix {
     pub weight: u8,
     /// The kind of change; set when the fixes of the finding are ordered.
     pub touches: Touches,
+}
+
+/// The text of a fix in its two parts, with the names marked.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub(crate) struct FixWords {
+    pub action: Phrase,
+    /// Its cost or its effect; may be empty.
+    pub price: Phrase,
+    /// The words that its trial has added, with their punctuation.
+    pub verdict: String,
+}
+
+impl FixWords {
+    pub fn in_full(&self) -> Phrase {
+        let priced =
+            if self.price.is_empty() { self.action.clone() } else { phrase!("{}; {}", self.action, self.price) };
+        priced + &self.verdict
+    }
+
+    /// Those that belong to a fix. The released `Fix` has no room for them, and its trial can have added a verdict.
+    pub fn among<'a>(all: impl Iterator<Item = &'a Self>, fix: &Fix) -> Self {
+        let mut found = Self { action: Phrase::from(&fix.text), ..Self::default() };
+        let mut longest = 0;
+        for words in all {
+            let text = words.in_full();
+            let Some(added) = fix.text.strip_prefix(text.as_str()) else { continue };
+            if text.len() >= longest {
+                longest = text.len();
+                found = words.clone();
+                found.verdict += added;
+            }
+        }
+        found
+    }
 }
 
 /// The kind of change that a fix makes, the most harmless first.
@@ -151,33 +187,46 @@ impl Fix {
 
 /// Drops the fixes that the product or the provider does not allow, and puts the others in order: edits, then repairs
 /// that no edit can make, then lower promises.
-pub(super) fn order(fixes: &mut Vec<Fix>, system: &System<'_>) {
+pub(super) fn order(finding: &mut Finding, system: &System<'_>) {
     let obstacle = |fix: &Fix| {
         let replaces_product =
             fix.edits.iter().any(|edit| matches!(edit, Edit::Unset { path } if path.ends_with(".product")));
         fix.edits.iter().find_map(|edit| system.unavailable(edit)).filter(|_| !replaces_product)
     };
-    let dropped = fixes.iter().find_map(obstacle);
-    fixes.retain(|fix| obstacle(fix).is_none());
-    for fix in fixes.iter_mut() {
+    let dropped = finding.fixes.iter().find_map(obstacle);
+    finding.fixes.retain(|fix| obstacle(fix).is_none());
+    for place in 0..finding.fixes.len() {
+        let fix = &mut finding.fixes[place];
         totals::in_stated_terms(system.written(), &mut fix.edits);
         consistency_levels::in_stated_levels(system.written(), &mut fix.edits);
         fix.drop_idle_edits(system.written());
         fix.touches = fix.most_serious(system.written());
-        let before_price = fix.text.find("; ").unwrap_or(fix.text.len());
         let settings = product_settings(fix, system);
-        fix.text.insert_str(before_price, &settings);
+        if !settings.is_empty() {
+            let mut words = finding.words_of(&finding.fixes[place]);
+            words.action += &settings;
+            finding.reword_fix(place, words);
+        }
     }
-    if let Some(obstacle) = dropped.filter(|_| fixes.iter().all(|fix| fix.touches == Touches::Promise)) {
-        let text = match obstacle {
-            Unavailable::Product(product) => {
-                format!("keep the data in another store; no setting of {} prevents this", product.title())
-            }
-            Unavailable::Provider(name) => format!("limit or queue the calls to {name}; it is run by its provider"),
+    if let Some(obstacle) = dropped
+        && finding.fixes.iter().all(|fix| fix.touches == Touches::Promise)
+    {
+        let words = match obstacle {
+            Unavailable::Product(product) => FixWords {
+                verdict: String::new(),
+                action: phrase!("keep the data in another store"),
+                price: phrase!("no setting of {} prevents this", product.title()),
+            },
+            Unavailable::Provider(name) => FixWords {
+                verdict: String::new(),
+                action: phrase!("limit or queue the calls to {}", Named(name)),
+                price: phrase!("it is run by its provider"),
+            },
         };
-        fixes.push(Fix { text, edits: Vec::new(), weight: 3, touches: Touches::Design });
+        finding.fixes.push(Fix { text: String::new(), edits: Vec::new(), weight: 3, touches: Touches::Design });
+        finding.reword_fix(finding.fixes.len() - 1, words);
     }
-    fixes.order_by_key(|f| (f.touches == Touches::Promise, f.edits.is_empty(), f.touches, f.weight));
+    finding.fixes.order_by_key(|f| (f.touches == Touches::Promise, f.edits.is_empty(), f.touches, f.weight));
 }
 
 /// " (settings: acks, min.insync.replicas)": the settings of the named product that a fix changes and does not name.
@@ -252,14 +301,16 @@ mod tests {
             weight,
             touches: Touches::Design,
         };
-        let mut fixes = vec![
+        let trace = crate::model::system::Provenance::new();
+        let mut finding = crate::evaluation::rules::STOPPED.finding(&[], "", trace);
+        finding.fixes = vec![
             fix(0, "slo.main.objective", "99%"),
             fix(1, "service.a.capacity", "9/s"),
             fix(3, "dataset.d.replication.scheme", "crdt"),
             fix(0, "slo.other.objective", "99%"),
         ];
-        order(&mut fixes, &System::new(&brief));
-        let paths: Vec<&str> = fixes.iter().map(|f| f.text.as_str()).collect();
+        order(&mut finding, &System::new(&brief));
+        let paths: Vec<&str> = finding.fixes.iter().map(|f| f.text.as_str()).collect();
         let expected =
             ["dataset.d.replication.scheme", "slo.other.objective", "service.a.capacity", "slo.main.objective"];
         assert_eq!(paths, expected);

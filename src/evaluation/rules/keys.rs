@@ -294,7 +294,7 @@ fn worded<'r>(
     super::course::join(system, Some(&mut out.findings), None);
     let mut found: HashMap<(&'static str, Vec<FieldRef>), VecDeque<Finding>> = HashMap::default();
     for mut finding in out.findings {
-        super::fix::order(&mut finding.fixes, system);
+        super::fix::order(&mut finding, system);
         found.entry((finding.rule.id, finding.at.clone())).or_default().push_back(finding);
     }
     let mut take = |k: &&FindingSummary| found.get_mut(&(k.rule.id, k.at.to_vec()))?.pop_front();

@@ -6,6 +6,7 @@ use super::rule::Severity;
 use crate::model::brief::{Edit, FailureMode, Stance, Value};
 use crate::model::system::facts::FailureView;
 use crate::model::system::{FieldRef, Origin, Provenance, System};
+use crate::text::Phrase;
 
 /// A loss that the brief does not accept.
 pub(super) struct Loss<'a> {
@@ -38,7 +39,7 @@ impl<'a> Loss<'a> {
     }
 
     /// Adds the fix that accepts the loss for the entity of a finding.
-    pub fn accepted(&self, w: &System<'_>, finding: Finding, text: impl Into<String>) -> Finding {
+    pub fn accepted(&self, w: &System<'_>, finding: Finding, text: impl Into<Phrase>) -> Finding {
         if let Some(failure) = &self.failure {
             let edits = vec![set(&failure.at, "stance", "fail_stop")];
             return finding.because(failure.at.field("stance")).fix(0, text, edits);

@@ -55,6 +55,7 @@ pub(crate) use course::course;
 pub(crate) use deadlines::allotment;
 pub(crate) use durability::{BEYOND_RPO, LOST_WITH_PLACE, messages};
 pub use experiments::{CONTRADICTED, counterexamples, injection, remedies};
+pub(crate) use fix::FixWords;
 pub use fix::{Fix, Touches};
 pub(crate) use flows::{VIOLATED, fixes_of_repairs, violations};
 pub(crate) use limits::{BROKEN_CHECK, BROKEN_WITH_CHANGES};
@@ -97,8 +98,10 @@ mod prelude {
     pub use super::*;
     pub(crate) use crate::collect::{CollectVec, OptionalList};
     pub use crate::evaluation::numbers::*;
+
     pub use crate::model::brief::*;
     pub use crate::model::system::{FieldRef, Known, Origin, Provenance, System};
+    pub(crate) use crate::text::{Joined, Named, Phrase, phrase};
 
     pub(crate) use super::in_files::{InFiles, Parts, Proof};
     // Resolves names that several layers define.

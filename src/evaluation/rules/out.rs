@@ -7,17 +7,19 @@ use std::sync::Arc;
 
 use super::breaks::PromiseKind;
 use super::claims::set;
-use super::fix::{Fix, Touches};
+use super::fix::{Fix, FixWords, Touches};
 use super::grouped::Listed;
 use super::keys::FindingSummary;
 use super::merge::Located;
 use super::rule::{Rule, Severity, Waivable};
 use super::verdict::Grade;
+use super::wording::name_of;
 use crate::collect::{CollectVec, Opaque};
 use crate::evaluation::flows::{Excerpt, Story};
 use crate::evaluation::numbers::Figure;
 use crate::model::brief::{Date, Edit, Span, Value};
-use crate::model::system::{FieldRef, Provenance};
+use crate::model::system::{FieldRef, Input, Provenance};
+use crate::text::{Phrase, phrase};
 
 /// A problem that a rule found.
 #[derive(Debug, Clone, PartialEq)]
@@ -38,6 +40,22 @@ pub struct Finding {
     pub fixes: Vec<Fix>,
     /// Its inputs.
     pub trace: Provenance,
+}
+
+/// The text of a finding with its names marked. The released fields of a finding hold plain text.
+#[derive(Clone, Default)]
+struct Message {
+    /// "in phase 2"; may be empty, as the subject.
+    time: Phrase,
+    subject: Phrase,
+    statement: Phrase,
+}
+
+impl Message {
+    fn in_full(&self) -> Phrase {
+        let parts = [&self.time, &self.subject, &self.statement];
+        Phrase::separated(parts.into_iter().filter(|part| !part.is_empty()), ": ")
+    }
 }
 
 impl Finding {
@@ -64,20 +82,25 @@ impl Finding {
 
     /// The threshold of an open point, where its rule gives one: "its capacity is below 2,700/s".
     pub fn threshold(&self) -> Option<&str> {
-        self.trace.threshold()
+        self.trace.threshold().map(Phrase::as_str)
     }
 
     /// The condition under which an open point is a problem: its threshold, else the defaults that decide it.
     pub fn holds_if(&self) -> Option<String> {
+        self.premise().map(Phrase::into_string)
+    }
+
+    /// The same with the names marked.
+    pub(crate) fn premise(&self) -> Option<Phrase> {
         let by_defaults = || {
             let deciding = self.trace.deciding();
             let values = deciding.iter().filter(|input| input.origin.assumed());
             let values =
                 values.map(|input| (input.at.field, input.shown.to_string())).filter(|(_, value)| !value.is_empty());
             let values: Vec<String> = values.map(|(field, value)| format!("{field} is {value}")).collect_vec();
-            (!values.is_empty()).then(|| values.join(" and "))
+            (!values.is_empty()).then(|| Phrase::separated(values, " and "))
         };
-        (self.grade() == Grade::Open).then(|| self.threshold().map(str::to_owned).or_else(by_defaults)).flatten()
+        (self.grade() == Grade::Open).then(|| self.trace.threshold().cloned().or_else(by_defaults)).flatten()
     }
 
     /// The message, and for an open point its condition and the answer that it waits for.
@@ -89,7 +112,7 @@ impl Finding {
 
     /// Sets the threshold that is shown if the finding is an open point; it follows the word "if".
     #[must_use]
-    pub fn condition(mut self, text: impl Into<String>) -> Self {
+    pub fn condition(mut self, text: impl Into<Phrase>) -> Self {
         self.trace.set_threshold(text.into());
         self
     }
@@ -113,21 +136,64 @@ impl Finding {
 
     /// Sets the message.
     #[must_use]
-    pub fn says(mut self, text: impl Into<String>) -> Self {
-        self.text = text.into();
+    pub fn says(self, text: impl Into<Phrase>) -> Self {
+        self.with_message(Message { statement: text.into(), ..Message::default() })
+    }
+
+    /// The default rate of a workload lets a rule raise its question, but no figure that follows from it means anything.
+    fn without_default_rate(mut self) -> Self {
+        let is_default_rate = |input: &&Input| input.at.field == "rate_peak" && input.origin.assumed();
+        let Some(rate) = self.trace.deciding().into_iter().find(is_default_rate).map(|input| input.at) else {
+            return self;
+        };
+        // A mean rate that is stated proves a part of the load, and the default then follows from it.
+        if self.trace.inputs.iter().any(|input| input.at == rate.field("rate_avg") && !input.origin.assumed()) {
+            return self;
+        }
+        self.fixes.clear();
+        self.about(phrase!("that depends on the peak rate of {}", rate.name())).advise(phrase!("state {rate}"))
+    }
+
+    /// Puts the time at which it applies in front of its message.
+    pub(super) fn at_time(self, time: Phrase) -> Self {
+        let message = Message { time, ..self.parts_of_message() };
+        self.with_message(message)
+    }
+
+    /// Adds to the end of its message.
+    pub(super) fn and_says(self, more: &Phrase) -> Self {
+        let mut message = self.parts_of_message();
+        message.statement += more;
+        self.with_message(message)
+    }
+
+    fn with_message(mut self, message: Message) -> Self {
+        self.text = message.in_full().into_string();
+        self.trace.attach(message);
         self
+    }
+
+    fn parts_of_message(&self) -> Message {
+        // Other programs can write to `text`.
+        let attached = self.trace.attachments::<Message>().find(|message| *message.in_full() == self.text);
+        attached.cloned().unwrap_or_else(|| Message { statement: Phrase::from(&self.text), ..Message::default() })
+    }
+
+    /// Its message for a place that has named its first entity already.
+    pub(crate) fn message_without_subject(&self) -> Phrase {
+        Message { subject: Phrase::new(), ..self.parts_of_message() }.in_full()
+    }
+
+    /// Its message with the names marked.
+    pub(crate) fn message(&self) -> Phrase {
+        self.parts_of_message().in_full()
     }
 
     /// Sets a message that begins with the name of its first entity: `orders: TEXT`.
     #[must_use]
     pub fn about(self, text: impl Display) -> Self {
-        let FieldRef { kind, id, sub, .. } = self.at[0];
-        let text = match (id, sub) {
-            (Some(id), Some(sub)) => format!("{id}.{sub}: {text}"),
-            (Some(id), None) => format!("{id}: {text}"),
-            _ => format!("{kind}: {text}"),
-        };
-        self.says(text)
+        let subject = name_of(&self.at[0]).unwrap_or_else(|| Phrase::from(self.at[0].kind));
+        self.with_message(Message { time: Phrase::new(), subject, statement: Phrase::of(text) })
     }
 
     /// Names an answer that takes part in the contradiction.
@@ -147,21 +213,43 @@ impl Finding {
 
     /// Suggests a fix; keep them ordered by weight.
     #[must_use]
-    pub fn fix(mut self, weight: u8, text: impl Into<String>, edits: Vec<Edit>) -> Self {
-        self.fixes.push(Fix { text: text.into(), edits, weight, touches: Touches::Design });
+    pub fn fix(mut self, weight: u8, text: impl Into<Phrase>, edits: Vec<Edit>) -> Self {
+        let words = FixWords { action: text.into(), ..FixWords::default() };
+        self.fixes.push(Fix { text: words.in_full().into_string(), edits, weight, touches: Touches::Design });
+        self.trace.attach(words);
         self
+    }
+
+    /// Adds the price or the effect of the last fix, which a list of tasks leaves out.
+    #[must_use]
+    pub(super) fn at_price(mut self, price: impl Into<Phrase>) -> Self {
+        if let Some(last) = self.fixes.len().checked_sub(1) {
+            let words = FixWords { price: price.into(), ..self.words_of(&self.fixes[last]) };
+            self.reword_fix(last, words);
+        }
+        self
+    }
+
+    pub(super) fn reword_fix(&mut self, place: usize, words: FixWords) {
+        self.fixes[place].text = words.in_full().into_string();
+        self.trace.attach(words);
+    }
+
+    /// The parts of the text of one of its fixes.
+    pub(crate) fn words_of(&self, fix: &Fix) -> FixWords {
+        FixWords::among(self.trace.attachments(), fix)
     }
 
     /// Suggests a fix that writes one field of its first entity.
     #[must_use]
-    pub fn set(self, weight: u8, text: impl Into<String>, field: &'static str, value: impl Into<Value>) -> Self {
+    pub fn set(self, weight: u8, text: impl Into<Phrase>, field: &'static str, value: impl Into<Value>) -> Self {
         let edit = set(&self.at[0], field, value);
         self.fix(weight, text, vec![edit])
     }
 
     /// Suggests a fix that no edit can make: words only.
     #[must_use]
-    pub fn advise(self, text: impl Into<String>) -> Self {
+    pub fn advise(self, text: impl Into<Phrase>) -> Self {
         self.fix(3, text, Vec::new())
     }
 }
@@ -288,7 +376,7 @@ impl<'a> Out<'a> {
     #[cold]
     #[inline(never)]
     fn word(&mut self, finding: Finding, words: impl FnOnce(Finding) -> Finding) {
-        self.findings.push(words(finding));
+        self.findings.push(words(finding).without_default_rate());
     }
 
     /// Notes a finding, and returns it if its text is requested.

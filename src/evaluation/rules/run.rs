@@ -95,7 +95,7 @@ pub fn unmerged(brief: &Brief, today: Option<Date>) -> Vec<Finding> {
 pub fn check(system: &System<'_>, figures: &[Figure], today: Option<Date>) -> Report {
     let mut out = run_all(system, figures, today);
     for finding in &mut out.findings {
-        super::fix::order(&mut finding.fixes, system);
+        super::fix::order(finding, system);
     }
     answerable(system, &mut out.not_judged);
     let (open, waived) = settle(out.findings, system.written(), today);
@@ -109,7 +109,7 @@ pub(crate) fn check_only(system: &System<'_>, rules: impl Iterator<Item = &'stat
         (rule.check)(rule, system, &mut out);
     }
     for finding in &mut out.findings {
-        super::fix::order(&mut finding.fixes, system);
+        super::fix::order(finding, system);
     }
     settle(out.findings, system.written(), None).0
 }

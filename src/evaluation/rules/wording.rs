@@ -8,15 +8,18 @@ use crate::evaluation::numbers::checks::worksheet;
 use crate::model::brief::ResourceLimitKind;
 use crate::model::system::facts::CallView;
 use crate::model::system::{FieldRef, System};
-use crate::text::listed;
+use crate::text::{Named, Phrase, phrase};
 
 /// The most parts that one question names.
 const NAMED: usize = 3;
 
 /// The name of an entity; an operation has that of its dataset in front.
-pub(crate) fn name_of(at: &FieldRef) -> Option<String> {
+pub(crate) fn name_of(at: &FieldRef) -> Option<Phrase> {
     let id = at.id?;
-    Some(at.sub.map_or_else(|| id.to_string(), |operation| format!("{id}.{operation}")))
+    match at.sub {
+        Some(operation) => Some(Phrase::of(Named(format!("{id}.{operation}")))),
+        None => Some(Phrase::of(id)),
+    }
 }
 
 /// The call of a finding that is nearest to the part that fails: the last one whose callee makes none of the others.
@@ -27,13 +30,13 @@ pub(crate) fn deepest_call<'a>(at: &[FieldRef], w: &'a System<'a>) -> Option<Cal
 }
 
 /// The part that a placeholder stands for among the entities of one finding.
-fn part_for(placeholder: &str, at: &[FieldRef], w: &System<'_>) -> Option<String> {
+fn part_for(placeholder: &str, at: &[FieldRef], w: &System<'_>) -> Option<Phrase> {
     let mut calls = at.iter().filter(|at| at.kind == "call").filter_map(|at| w.call(at.name()));
     let limit = || w.limit(at.iter().find(|at| at.kind == "limit")?.name());
     let id = match placeholder {
         "{part}" | "{parts}" => return name_of(at.first()?),
-        "{check}" => return Some(format!("\"{}\"", worksheet(w).check(at.first()?.name())?.text)),
-        "{owner}" => return Some(limit()?.stated().service().as_ref()?.id.to_string()),
+        "{check}" => return Some(phrase!("\"{}\"", worksheet(w).check(at.first()?.name())?.text)),
+        "{owner}" => return Some(Phrase::of(limit()?.stated().service().as_ref()?)),
         "{resource}" => {
             return Some(
                 match (*limit()?.stated().kind())? {
@@ -41,7 +44,7 @@ fn part_for(placeholder: &str, at: &[FieldRef], w: &System<'_>) -> Option<String
                     ResourceLimitKind::Partition => "partitions",
                     other => other.word(),
                 }
-                .to_owned(),
+                .into(),
             );
         }
         "{caller}" => calls.next()?.caller()?.id,
@@ -50,37 +53,48 @@ fn part_for(placeholder: &str, at: &[FieldRef], w: &System<'_>) -> Option<String
             None => w.queue(at.iter().find(|at| at.kind == "queue")?.name())?.consumer()?.id,
         },
     };
-    Some(id.to_string())
+    Some(Phrase::of(id))
 }
 
 /// `None` if there is no pattern, or if the entities lack a part that it names.
-fn filled(pattern: &str, findings: &[&[FieldRef]], w: &System<'_>) -> Option<String> {
-    let mut text = Some(pattern.to_owned()).filter(|pattern| !pattern.is_empty())?;
-    for placeholder in ["{part}", "{parts}", "{caller}", "{callee}", "{owner}", "{resource}", "{check}"] {
-        if text.contains(placeholder) {
-            let names: IndexSet<String> =
-                findings.iter().map(|at| part_for(placeholder, at, w)).collect::<Option<_>>()?;
-            text = text.replace(placeholder, &listed(names, NAMED));
-        }
+fn filled(pattern: &str, findings: &[&[FieldRef]], condition: Option<&Phrase>, w: &System<'_>) -> Option<Phrase> {
+    if pattern.is_empty() {
+        return None;
     }
-    Some(text)
+    let mut text = Phrase::new();
+    let mut rest = pattern;
+    while let Some((start, end)) = rest.find('{').zip(rest.find('}')) {
+        text += &rest[..start];
+        let placeholder = &rest[start..=end];
+        if placeholder == "{condition}" {
+            text += condition?;
+        } else {
+            let mut names = IndexSet::new();
+            for at in findings {
+                names.insert(part_for(placeholder, at, w)?);
+            }
+            text += &Phrase::listed(names, NAMED);
+        }
+        rest = &rest[end + 1..];
+    }
+    Some(text + rest)
 }
 
 impl Rule {
     /// The harm of a finding about these entities: "retries multiply the load on payments".
-    pub(crate) fn headline_for(&self, at: &[FieldRef], w: &System<'_>) -> String {
-        filled(self.headline, &[at], w).unwrap_or_else(|| self.title.to_owned())
+    pub(crate) fn headline_for(&self, at: &[FieldRef], w: &System<'_>) -> Phrase {
+        filled(self.headline, &[at], None, w).unwrap_or_else(|| self.title.into())
     }
 }
 
 /// The question that settles some open points of one rule, if that rule has one.
-pub(crate) fn question_for(findings: &[&Finding], w: &System<'_>) -> Option<String> {
+pub(crate) fn question_for(findings: &[&Finding], w: &System<'_>) -> Option<Phrase> {
     let first = findings.first()?;
     let pattern = first.rule.question;
     if pattern.contains("{condition}") {
         // Each finding has its own threshold.
-        return Some(filled(pattern, &[&first.at], w)?.replace("{condition}", &first.holds_if()?));
+        return filled(pattern, &[&first.at], first.premise().as_ref(), w);
     }
     let asked = if pattern.contains("{parts}") { findings } else { &findings[..1] };
-    filled(pattern, &asked.iter().map(|finding| &finding.at[..]).collect_vec(), w)
+    filled(pattern, &asked.iter().map(|finding| &finding.at[..]).collect_vec(), None, w)
 }

@@ -1,5 +1,6 @@
 //! The reason why a run does not recover, or recovers slowly, read from its counts.
 
+use crate::text::{Phrase, phrase};
 use std::ops::Range;
 
 use dsbench_simulation::model::{Budget, Effect, Harm, NEVER, Plan, Probe, SECOND, Time, UNLIMITED};
@@ -32,7 +33,7 @@ pub(super) enum Culprit {
 
 pub(super) struct Cause {
     pub culprit: Culprit,
-    pub text: String,
+    pub text: Phrase,
 }
 
 impl Culprit {
@@ -74,7 +75,7 @@ pub(super) fn cause(design: &Design, plan: &Plan, log: &Log) -> Cause {
         return found.or_else(|| last.breaker()).or_else(|| last.limit()).unwrap_or_else(|| last.lateness());
     }
     if let Some(Cause { culprit, text }) = last.backlog() {
-        return Cause { culprit, text: format!("Requests succeed again, but not every part has recovered. {text}") };
+        return Cause { culprit, text: phrase!("Requests succeed again, but not every part has recovered. {text}") };
     }
     let from = ((plan.fault.1 / SECOND) as usize).clamp(1, end) - 1;
     let until = (from + 1 + (recovery_ms(plan, log) / 1000.0) as usize).min(end);
@@ -93,7 +94,7 @@ pub(super) fn cause(design: &Design, plan: &Plan, log: &Log) -> Cause {
         .or(breaker)
         .or_else(|| after.drained(plan))
         .or_else(|| late.pools_left(has_lost))
-        .unwrap_or(Cause { culprit: Culprit::None, text: String::new() })
+        .unwrap_or(Cause { culprit: Culprit::None, text: Phrase::new() })
 }
 
 impl Window<'_> {
@@ -131,14 +132,14 @@ impl Window<'_> {
         let text = if model.imbalance() > 1.05 {
             let (n, piece) = (f64::from(model.replicas), if part.dataset.is_some() { "shard" } else { "instance" });
             let (load, capacity) = (about(load * model.imbalance() / n), about(capacity / n));
-            format!("The {piece} of {name} with the hottest key receives {load} {unit}/s and can do {capacity}/s.")
+            phrase!("The {piece} of {name} with the hottest key receives {load} {unit}/s and can do {capacity}/s.")
         } else if part.is_broker {
-            format!("{name} receives {} messages/s, and its consumers can do {}/s.", amount(load), amount(capacity))
+            phrase!("{name} receives {} messages/s, and its consumers can do {}/s.", amount(load), amount(capacity))
         } else {
             let (load, capacity) = (amount(load), amount(capacity));
             let by_threads = model.threads.is_some() && model.thread_capacity() == model.capacity();
             let with = if by_threads { " with its threads" } else { "" };
-            format!("{name} can do {capacity} {unit}/s{with}. Its load exceeds that even without retries: {load}/s.")
+            phrase!("{name} can do {capacity} {unit}/s{with}. Its load exceeds that even without retries: {load}/s.")
         };
         let others = design.reached().filter(|i| *i != station && design.utilisation(*i) > 1.0);
         Cause { culprit: Culprit::Overloaded(std::iter::once(station).chain(others).collect_vec()), text }
@@ -157,21 +158,21 @@ impl Window<'_> {
         let restarts = log.seconds.iter().any(|counts| counts.restarts > 0);
         let needs = |probe: Option<&Probe>| {
             let names = probe.into_iter().flat_map(|probe| &probe.needs).map(|i| design.stations[*i].name());
-            Some(crate::text::some_of(names, 2))
+            Some(Phrase::some_of(names, 2))
                 .filter(|names| !names.is_empty())
-                .map(|names| format!(", which needs {names},"))
+                .map(|names| phrase!(", which needs {names},"))
         };
         let start = shown(all.startup);
         let text = if !restarts {
             let needs = needs(all.readiness.as_ref()).unwrap_or_default();
-            format!("Instances of {name} fail their readiness probe{needs} and leave their load to the others.")
+            phrase!("Instances of {name} fail their readiness probe{needs} and leave their load to the others.")
         } else if all.crashes_at == UNLIMITED {
             let needs = needs(all.liveness.as_ref()).unwrap_or_default();
-            format!("Instances of {name} fail their liveness probe{needs} and take {start} to start again.")
+            phrase!("Instances of {name} fail their liveness probe{needs} and take {start} to start again.")
         } else {
-            format!("Instances of {name} crash under their backlog and take {start} to start again.")
+            phrase!("Instances of {name} crash under their backlog and take {start} to start again.")
         };
-        let text = format!("{text} On average {} of them are in service.", whole_percent(serving(station).min(1.0)));
+        let text = phrase!("{text} On average {} of them are in service.", whole_percent(serving(station).min(1.0)));
         Some(Cause { culprit: Culprit::Instances(station), text })
     }
 
@@ -181,7 +182,7 @@ impl Window<'_> {
         let places = f64::from(model.guards.pool?.size) * f64::from(model.clients) * self.design.scale;
         let (places, done) = (about(places), about(self.at(model.to, |c| c.attempts)));
         let wanted = about(self.on(call, |c| c.first + c.rejected));
-        let text = format!(
+        let text = phrase!(
             "The pools of {id} allow {places} calls at once. That is enough for {done}/s, and {wanted}/s arrive."
         );
         Some(Cause { culprit: Culprit::Pool(id), text })
@@ -192,7 +193,7 @@ impl Window<'_> {
         let (call, share) =
             self.call_with_most(|c| c.pooled).filter(|(call, share)| *share > 0.9 && has_lost(*call))?;
         let (id, share) = (self.design.calls[call], whole_percent(share));
-        let text = format!("The pools of {id} that are left are full: {share} of the attempts wait for a connection.");
+        let text = phrase!("The pools of {id} that are left are full: {share} of the attempts wait for a connection.");
         Some(Cause { culprit: Culprit::Pool(id), text })
     }
 
@@ -221,48 +222,62 @@ impl Window<'_> {
         {
             let (left, time, spare) = (about(left), roughly(left / spare * 1000.0), about(spare));
             let text =
-                format!("{name} still has a backlog of {left}. At {spare}/s it needs about {time} more to drain.");
+                phrase!("{name} still has a backlog of {left}. At {spare}/s it needs about {time} more to drain.");
             return Some(Cause { culprit: Culprit::Draining(station), text });
         }
         let (attempts, capacity) = (about(self.at(station, |c| c.attempts)), amount(capacity));
+        let feeds_it = |other: &usize| {
+            let [first, last] =
+                [self.seconds.start, self.seconds.end - 1].map(|at| self.log.stations[*other].seconds[at].waiting);
+            *other != station && design.stations[*other].is_broker && last < first
+        };
+        if design.stations[station].is_broker
+            && design.utilisation(station) < 1.0
+            && let Some(earlier) = design.reached().find(feeds_it)
+        {
+            let earlier = design.stations[earlier].name();
+            let text =
+                phrase!("{name} receives {attempts} messages/s while {earlier} drains, and catches up afterwards.");
+            return Some(Cause { culprit: Culprit::Draining(station), text });
+        }
         let mut text = if design.stations[station].is_broker {
-            format!(
+            phrase!(
                 "{name} receives {attempts} messages/s, and its consumers can do {capacity}/s, so its backlog stays."
             )
         } else if pressure(station) < 0.99 && design.model.stations[station].replicas > 1 {
-            format!(
+            phrase!(
                 "Some instances of {name} keep their backlog, while the others have capacity to spare. {}",
                 self.feedback(station)
             )
         } else {
-            format!("{name} receives {attempts} attempts/s and can do {capacity}/s. {}", self.feedback(station))
+            phrase!("{name} receives {attempts} attempts/s and can do {capacity}/s. {}", self.feedback(station))
         };
         let others =
             stuck[1..].iter().filter(|i| pressure(**i) >= 0.99).map(|i| design.stations[*i].name()).collect_vec();
         if !others.is_empty() {
-            text += &format!(" Also overloaded: {}.", crate::text::some_of(others, 3));
+            text += &phrase!(" Also overloaded: {}.", Phrase::some_of(others, 3));
         }
         Some(Cause { culprit: Culprit::Overloaded(stuck), text })
     }
 
     /// The loop that keeps a service overloaded.
-    fn feedback(&self, station: usize) -> String {
+    fn feedback(&self, station: usize) -> Phrase {
         let design = self.design;
         let (attempts, normal) = (self.at(station, |c| c.attempts), design.flow.admitted[station] * design.scale);
         let patience = design.flow.patience[station];
         let is_late = patience < NEVER && self.at(station, |c| c.timeouts.max(c.wasted)) > 0.25 * attempts;
         if self.log.herd.share() < WORKING {
             let left = about((self.log.herd.requests - self.log.herd.good) as f64 * design.scale);
-            return format!("{left} clients get no answer in time, and keep calling.");
+            return phrase!("{left} clients get no answer in time, and keep calling.");
         }
         for call in (0..design.model.calls.len()).filter(|call| design.model.calls[*call].to == station) {
             let Some(cache) = design.model.calls[call].cache else { continue };
             let (hits, misses) = (self.on(call, |c| c.hits), self.on(call, |c| c.first));
             if misses > 1.5 * normal {
                 let (cache, hits) = (design.caches[cache], whole_percent(hits / (hits + misses)));
-                let late = format!("Answers after the timeout of {} fill no entry", shown(patience));
+                let late = phrase!("Answers after the timeout of {} fill no entry", shown(patience));
                 let reason = if is_late { &late } else { "Too few answers fill its entries" };
-                return format!("{reason}, so cache {cache} answers only {hits} of the lookups.");
+                return phrase!("{reason}, so cache {cache} answers only {hits} of the lookups.");
             }
         }
         let is_draining = |i: &usize| {
@@ -272,24 +287,24 @@ impl Window<'_> {
         };
         if let Some(broker) = design.reached().find(is_draining) {
             let name = design.stations[broker].name();
-            return format!("The consumers of {name} send its backlog and its redeliveries at their own rate.");
+            return phrase!("The consumers of {name} send its backlog and its redeliveries at their own rate.");
         }
         let times = match attempts / normal.max(1e-9) {
-            x if x < 1.15 => return "It has no spare capacity to work off its backlog.".to_owned(),
-            x if (x - 2.0).abs() < 0.1 => "twice".to_owned(),
-            x if (x - x.round()).abs() < 0.05 * x => format!("{} times", x.round()),
-            x => format!("{x:.1} times"),
+            x if x < 1.15 => return "It has no spare capacity to work off its backlog.".into(),
+            x if (x - 2.0).abs() < 0.1 => "twice".into(),
+            x if (x - x.round()).abs() < 0.05 * x => phrase!("{} times", x.round()),
+            x => phrase!("{x:.1} times"),
         };
         let mut text = if is_late {
-            format!("Requests wait longer than the timeout of {}, so each is sent {times}.", shown(patience))
+            phrase!("Requests wait longer than the timeout of {}, so each is sent {times}.", shown(patience))
         } else {
-            format!("Failed requests are retried, so each is sent {times}.")
+            phrase!("Failed requests are retried, so each is sent {times}.")
         };
         let model = &design.model.stations[station];
         let rejecting =
             design.share_of_capacity(station, model.reject_cost * self.at(station, |c| c.rejected) / design.scale);
         if rejecting > 0.25 {
-            text += &format!(" Rejecting them takes {} of its capacity.", whole_percent(rejecting));
+            text += &phrase!(" Rejecting them takes {} of its capacity.", whole_percent(rejecting));
         }
         for call in design.calls_to(station).filter(|call| self.on(*call, |c| c.attempts - c.first) > 0.2 * normal) {
             let model = &design.model.calls[call];
@@ -298,7 +313,7 @@ impl Window<'_> {
             {
                 let (id, free) = (design.calls[call], amount(min_per_s * f64::from(model.clients) * design.scale));
                 text +=
-                    &format!(" The retry budget of {id} always allows {free}/s: its min_rate counts for each client.");
+                    &phrase!(" The retry budget of {id} always allows {free}/s: its min_rate counts for each client.");
             }
         }
         text
@@ -312,11 +327,11 @@ impl Window<'_> {
         Some(match (guards.breaker, guards.ejection) {
             (Some(breaker), _) => Cause {
                 culprit: Culprit::Breaker(id),
-                text: format!("The breaker of {id} opens and then stops the calls for {}.", shown(breaker.open)),
+                text: phrase!("The breaker of {id} opens and then stops the calls for {}.", shown(breaker.open)),
             },
             (None, ejection) => Cause {
                 culprit: Culprit::None,
-                text: format!("{id} ejects all its hosts, each for {}.", shown(ejection?.length)),
+                text: phrase!("{id} ejects all its hosts, each for {}.", shown(ejection?.length)),
             },
         })
     }
@@ -328,23 +343,23 @@ impl Window<'_> {
         let (name, share, culprit) = match station {
             Some(i) => (design.stations[i].name(), share(i), Culprit::Overloaded(vec![i])),
             None => {
-                self.call_with_most(|c| c.rejected).map(|(i, x)| (design.calls[i].to_string(), x, Culprit::None))?
+                self.call_with_most(|c| c.rejected).map(|(i, x)| (Phrase::of(design.calls[i]), x, Culprit::None))?
             }
         };
-        Some(Cause { culprit, text: format!("A limit of {name} rejects {} of the attempts.", whole_percent(share)) })
+        Some(Cause { culprit, text: phrase!("A limit of {name} rejects {} of the attempts.", whole_percent(share)) })
     }
 
     fn lateness(&self) -> Cause {
         let Some((call, share)) = self.call_with_most(|c| c.timeouts) else {
             let late = whole_percent(1.0 - Tally::sum(&self.log.seconds[self.seconds.clone()]).share());
-            return Cause { culprit: Culprit::None, text: format!("{late} of the requests get no answer in time.") };
+            return Cause { culprit: Culprit::None, text: phrase!("{late} of the requests get no answer in time.") };
         };
         let (id, model) = (self.design.calls[call], &self.design.model.calls[call]);
         let limit = shown(self.design.flow.patience[model.to]);
-        let mut text = format!("{} of the attempts of {id} get no answer within {limit}.", whole_percent(share));
+        let mut text = phrase!("{} of the attempts of {id} get no answer within {limit}.", whole_percent(share));
         let trip = model.network.iter().map(|route| route.median).max();
         if let Some(trip) = trip.filter(|trip| *trip > self.design.flow.patience[model.to] / 4) {
-            text += &format!(" The round trip alone takes {}.", shown(trip));
+            text += &phrase!(" The round trip alone takes {}.", shown(trip));
         }
         Cause { culprit: Culprit::Timeout(id), text }
     }
@@ -364,7 +379,7 @@ impl Window<'_> {
         let log = &self.log.stations[station];
         let ms = log.drained.map_or(seconds(station) as f64 * 1000.0, |at| (at - plan.fault.1) as f64 / 1e6);
         let (name, peak) = (self.design.stations[station].name(), about(f64::from(log.peak_queue) * self.design.scale));
-        let text = format!("{name} builds a backlog of {peak}, which drains in about {}.", roughly(ms));
+        let text = phrase!("{name} builds a backlog of {peak}, which drains in about {}.", roughly(ms));
         Some(Cause { culprit: Culprit::Draining(station), text })
     }
 }

@@ -5,6 +5,8 @@ use dsbench_simulation::model::{Dependency, Disturbance, Effect, Failure, Harm, 
 use super::build::Design;
 use super::fault::{Fault, Kind, Target, failover_ms};
 use super::options::Error;
+use crate::evaluation::numbers::outcome::Event;
+use crate::evaluation::numbers::served::{self, World};
 use crate::model::brief::{FailureMode, Id, Span};
 use crate::model::system::System;
 use crate::model::system::loss::{Part, RemainingReplicas};
@@ -159,12 +161,17 @@ impl Effects<'_> {
                 self.lose(s.id, 1.0 - 1.0 / growth, detect);
             }
         }
+        let state = served::state(w, &World::after(Event::Places(lost.to_vec())));
         for d in w.datasets() {
-            let Some(left) = RemainingReplicas::after(&d, &lost) else { continue };
-            let has_leader = d.replication().scheme().value.is_some_and(crate::model::brief::Scheme::has_leader);
-            if left.stopped(&d).is_some() {
+            let is_stopped = w.network().part(&d.at).is_some_and(|part| state.conditions[part].stop.is_some());
+            let left = RemainingReplicas::after(&d, &lost);
+            if is_stopped && !d.is_cache() || left.as_ref().is_some_and(|left| left.stopped(&d).is_some()) {
                 self.stall_users(w, d.id, length);
-            } else if (has_leader || d.is_opaque() && failover_ms(w, d.id).is_some()) && left.is_leader_lost() {
+                continue;
+            }
+            let has_leader = d.replication().scheme().value.is_some_and(crate::model::brief::Scheme::has_leader);
+            let fails_over = has_leader || d.is_opaque() && failover_ms(w, d.id).is_some();
+            if fails_over && left.is_some_and(|left| left.is_leader_lost()) {
                 self.stall_users(w, d.id, failover_ms(w, d.id).map_or(length, |ms| ms.min(length)));
             }
         }

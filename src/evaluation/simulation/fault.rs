@@ -1,5 +1,6 @@
 //! The kinds of fault, and a fault as it is typed and shown.
 
+use crate::text::{Named, Phrase, phrase};
 use std::fmt;
 
 use super::options::{Error, parse_span};
@@ -314,37 +315,45 @@ impl Fault {
 
     /// The fault as a clause: "database is down for 10s".
     pub fn title(&self) -> String {
+        self.in_words().into_string()
+    }
+
+    /// The same with the names marked.
+    pub(crate) fn in_words(&self) -> Phrase {
         let (on, x) = (self.on.as_deref().unwrap_or_default(), self.amount);
-        let on = &on.replace("queue.", "queue ");
+        let on = match on.strip_prefix("queue.") {
+            Some(queue) => phrase!("queue {}", Named(queue)),
+            None => Phrase::of(Named(on)),
+        };
         if let Some(call) = self.reconnecting() {
             let within =
-                if self.length_ms > 0.0 { format!("within {}", show_ms(self.length_ms)) } else { "at once".to_owned() };
-            return format!("{} clients of {call} reconnect {within}", amount(x));
+                if self.length_ms > 0.0 { phrase!("within {}", show_ms(self.length_ms)) } else { "at once".into() };
+            return phrase!("{} clients of {} reconnect {within}", amount(x), Named(call));
         }
         let what = match self.kind {
-            Kind::Capacity if x == 0.0 => format!("{on} is down"),
-            Kind::Capacity => format!("{on} has {} of its capacity", whole_percent(x)),
-            Kind::Slow => format!("{on} is {} times slower", amount(x)),
-            Kind::Refuses => format!("{on} refuses connections"),
-            Kind::Errors => format!("{on} fails {} of the attempts", whole_percent(x)),
-            Kind::Silent if x == 1.0 => format!("{on} does not answer"),
-            Kind::Silent => format!("{on} loses {} of the attempts", whole_percent(x)),
-            Kind::Load if x == 1.0 && !on.is_empty() => format!("the load of {on} stays at its peak"),
-            Kind::Load if on.is_empty() => format!("the load is {} times higher", amount(x)),
-            Kind::Load => format!("the load of {on} is {} times higher", amount(x)),
+            Kind::Capacity if x == 0.0 => phrase!("{on} is down"),
+            Kind::Capacity => phrase!("{on} has {} of its capacity", whole_percent(x)),
+            Kind::Slow => phrase!("{on} is {} times slower", amount(x)),
+            Kind::Refuses => phrase!("{on} refuses connections"),
+            Kind::Errors => phrase!("{on} fails {} of the attempts", whole_percent(x)),
+            Kind::Silent if x == 1.0 => phrase!("{on} does not answer"),
+            Kind::Silent => phrase!("{on} loses {} of the attempts", whole_percent(x)),
+            Kind::Load if x == 1.0 && !on.is_empty() => phrase!("the load of {on} stays at its peak"),
+            Kind::Load if on.is_empty() => phrase!("the load is {} times higher", amount(x)),
+            Kind::Load => phrase!("the load of {on} is {} times higher", amount(x)),
             Kind::Cold if x < 1.0 => {
-                let whose = if on.is_empty() { "the caches lose" } else { &format!("cache {on} loses") };
-                return format!("{whose} {} of the entries", whole_percent(x));
+                let whose = if on.is_empty() { "the caches lose".into() } else { phrase!("cache {on} loses") };
+                return phrase!("{whose} {} of the entries", whole_percent(x));
             }
-            Kind::Cold if on.is_empty() => return "the caches are emptied".to_owned(),
-            Kind::Cold => return format!("cache {on} is emptied"),
-            Kind::Instance if x > 1.0 => format!("{} instances of {on} are lost", amount(x)),
-            Kind::Instance => format!("an instance of {on} is lost"),
-            Kind::Zone => format!("zone {on} is lost"),
-            Kind::Region => format!("region {on} is lost"),
-            Kind::Leader => format!("dataset {on} has no leader"),
+            Kind::Cold if on.is_empty() => return "the caches are emptied".into(),
+            Kind::Cold => return phrase!("cache {on} is emptied"),
+            Kind::Instance if x > 1.0 => phrase!("{} instances of {on} are lost", amount(x)),
+            Kind::Instance => phrase!("an instance of {on} is lost"),
+            Kind::Zone => phrase!("zone {on} is lost"),
+            Kind::Region => phrase!("region {on} is lost"),
+            Kind::Leader => phrase!("dataset {on} has no leader"),
         };
-        format!("{what} for {}", show_ms(self.length_ms))
+        phrase!("{what} for {}", show_ms(self.length_ms))
     }
 }
 

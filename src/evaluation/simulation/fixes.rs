@@ -34,7 +34,7 @@ impl Fix {
 
     /// The change for people: "at most 600 waiting requests at payments".
     pub(crate) fn words(&self, w: &System<'_>) -> String {
-        in_words(w, &self.edits)
+        in_words(w, &self.edits).into_string()
     }
 }
 

@@ -226,7 +226,7 @@ pub fn simulate(w: &System<'_>, fault: &Fault, options: &Options, control: &Cont
         verdict,
         headline: String::new(),
         outcome,
-        cause: found.text,
+        cause: found.text.into_string(),
         watch: design.stations[station].path(),
         runs: seeded
             .map(|(log, i)| Measured::new(design, plan, log, station, options.seed.wrapping_add(i)))
@@ -275,7 +275,7 @@ impl Scenario {
         if larger.recovers(&log) != self.verdict.fails() && found.culprit == self.culprit {
             self.timeline = Timeline::new(&larger.design, &self.fault, &log);
             if self.verdict.fails() {
-                self.cause = found.text;
+                self.cause = found.text.into_string();
             }
         }
         Ok(self)

@@ -7,6 +7,7 @@ use crate::evaluation::promises::{Promise, State};
 use crate::evaluation::rules::{self, Counts, Finding, Grade, Listed, UNSTATED, Unchecked, by_rule};
 use crate::mcp::result::{effect, verdict};
 use crate::model::brief::read::Lines;
+use crate::text::Phrase;
 
 /// Fixes of one finding; the smallest comes first.
 const FIXES: usize = 2;
@@ -67,7 +68,7 @@ fn run(call: &Call) -> Outcome {
         "findings": findings,
         "change": rules::course::Summary::new(&facts.system(), &report.open).map(|own| own.sentences()),
         "promises": first(promises.map(|p| format!("{}: {} ({})", p.state.words(), p.text, p.reason())), if scope == "promises" { 4 * LISTED } else { LISTED }),
-        "limits": if scope == "design" { first(facts.limits().lines(), 2 * LISTED) } else { Vec::new() },
+        "limits": if scope == "design" { first(facts.limits().lines().map(Phrase::into_string), 2 * LISTED) } else { Vec::new() },
         "first_limit": facts.capacity().first_limit.as_ref().filter(|_| scope == "design"),
         "advice": first(advice, LISTED),
         "waived": first(report.waived.iter().map(|(f, _)| f.key()), LISTED),
@@ -96,7 +97,7 @@ fn finding(f: &Finding, facts: &Assessment, lines: &Lines<'_>) -> Value {
         "phase": f.phase().map(|id| id.text()),
         "counterexample": f.story().map(Story::sentences),
         "line": report::finding::position(f, lines).map(|(line, _)| line),
-        "breaks": first(facts.promises().broken_by(f.rule.id, &f.at).map(|promise| promise.text.clone()), LISTED),
+        "breaks": first(facts.promises().broken_by(f.rule.id, &f.at).map(|promise| promise.text.to_string()), LISTED),
         "condition": f.holds_if(),
         "waits_for": first(f.waits_for().iter().map(ToString::to_string), 4 * LISTED),
         "fixes": fixes.collect_vec(),

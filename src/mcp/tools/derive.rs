@@ -7,6 +7,7 @@ use crate::evaluation::numbers::sizing::{CAPACITY, MINIMUMS, Row, sizing};
 use crate::evaluation::numbers::{self, Figure, NUMBERS, by_distance, derive_whole_telling};
 use crate::model::system::System;
 use crate::order::Order;
+use crate::text::Phrase;
 
 pub(super) static DERIVE: Tool = Tool {
     name: "derive",
@@ -38,7 +39,7 @@ fn run(call: &Call) -> Outcome {
     let mut own_limits = Vec::new();
     if shows_limits && call.arguments.count("offset").unwrap_or(0) == 0 {
         own_limits = first(
-            limits(&system, &figures, Some(call.today)).lines(),
+            limits(&system, &figures, Some(call.today)).lines().map(Phrase::into_string),
             if only.is_empty() { LISTED } else { 4 * LISTED },
         );
     }
@@ -59,7 +60,7 @@ fn run(call: &Call) -> Outcome {
     let (mut numbers, mut following) = call.page(&places, |place| match figures.get(*place) {
         Some(figure) if only.is_empty() => line(figure).into(),
         Some(figure) => in_full(figure),
-        None => named[place - figures.len()].sentence().into(),
+        None => named[place - figures.len()].sentence().as_str().into(),
     })?;
     let mut rows = numbers.split_off(figures.len().saturating_sub(offset).min(numbers.len()));
     if places.is_empty() && own_limits.is_empty() {
@@ -72,7 +73,9 @@ fn run(call: &Call) -> Outcome {
     let missed = figures.iter().filter(|figure| is_missed(figure)).count();
     let summary = format!("{}, {} missed", count(figures.len(), "number"), count(missed, "target"));
     if only.is_empty() && offset == 0 {
-        rows.extend(first(table.rows.iter().map(Row::sentence), LISTED).into_iter().map(Value::from));
+        rows.extend(
+            first(table.rows.iter().map(Row::sentence).map(Phrase::into_string), LISTED).into_iter().map(Value::from),
+        );
         let all = json!({ "brief": loaded.name, "only": [CAPACITY] });
         following.extend((table.rows.len() > LISTED).then(|| next("derive", all, "list the needs of all parts")));
     }

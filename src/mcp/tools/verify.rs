@@ -49,7 +49,7 @@ fn run(call: &Call) -> Outcome {
             "counterexample": counterexample,
             "holds_with": holds_with,
             "why_not": why_not,
-            "violated": first(ways.map(|way| way.cause.clone()), LISTED),
+            "violated": first(ways.map(|way| way.cause.to_string()), LISTED),
             "notes": notes,
             "defaults_used": first(defaults.map(|input| input.at.to_string()), LISTED),
         }))

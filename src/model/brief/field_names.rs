@@ -5,7 +5,7 @@ use indexmap::{IndexMap, IndexSet};
 use super::record::in_prose;
 use super::{Edit, Value};
 use crate::collect::CollectVec;
-use crate::text::{join, listed};
+use crate::text::{Named, Phrase, join, phrase};
 
 /// The name of a field whose own words do not read as prose.
 fn usual_name(field: &str) -> Option<&'static str> {
@@ -85,7 +85,7 @@ pub(crate) fn field_in_words(path: &str) -> String {
 }
 
 /// "the RPO and the RTO of orders". Beyond two fields, the others are counted.
-pub(crate) fn fields_in_words(paths: impl IntoIterator<Item = impl ToString>) -> String {
+pub(crate) fn fields_in_words(paths: impl IntoIterator<Item = impl ToString>) -> Phrase {
     const NAMED: usize = 2;
     let paths: Vec<String> = paths.into_iter().map(|path| path.to_string()).collect_vec();
     let mut all: IndexMap<String, IndexSet<&str>> = IndexMap::new();
@@ -97,10 +97,14 @@ pub(crate) fn fields_in_words(paths: impl IntoIterator<Item = impl ToString>) ->
     let mut named = Vec::new();
     for (place, (name, ids)) in all.iter().take(NAMED).enumerate() {
         let is_bare = ids.is_empty() || shares_entities && place == 0;
-        named.push(if is_bare { format!("the {name}") } else { format!("the {name} of {}", listed(ids, 3)) });
+        named.push(if is_bare {
+            phrase!("the {name}")
+        } else {
+            phrase!("the {name} of {}", Phrase::listed(ids.iter().map(Named), 3))
+        });
     }
-    named.extend((all.len() > NAMED).then(|| format!("{} more", all.len() - NAMED)));
-    join(named, "and")
+    named.extend((all.len() > NAMED).then(|| phrase!("{} more", all.len() - NAMED)));
+    Phrase::join(named, "and")
 }
 
 /// The usual words for giving a field of a dataset a value, where "set ... to" would not be understood.

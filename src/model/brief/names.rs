@@ -11,17 +11,44 @@ use std::hash::{Hash, Hasher};
 use std::ops::Deref;
 use std::sync::{LazyLock, Mutex, PoisonError};
 
+use crate::text::Named;
+
 /// The name of an entity.
 #[derive(Clone, Copy, Eq)]
 pub struct Id(&'static Name);
 
 /// An interned text. The set of all names compares them by content.
-#[derive(PartialEq, Eq, Hash)]
-struct Name(Box<str>);
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) struct Name(&'static str);
+
+impl Name {
+    /// That of a table which has only one entity.
+    pub const NONE: &'static Self = &Self("");
+}
+
+impl Deref for Name {
+    type Target = str;
+    #[inline]
+    fn deref(&self) -> &str {
+        self.0
+    }
+}
+
+impl PartialEq<str> for Name {
+    fn eq(&self, other: &str) -> bool {
+        self.0 == other
+    }
+}
+
+impl fmt::Display for Name {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        Named(self.0).fmt(f)
+    }
+}
 
 impl Borrow<str> for &'static Name {
     fn borrow(&self) -> &str {
-        &self.0
+        self.0
     }
 }
 
@@ -31,7 +58,7 @@ impl Id {
     fn intern(text: &str) -> Self {
         let mut names = NAMES.lock().unwrap_or_else(PoisonError::into_inner);
         Self(names.get(text).copied().unwrap_or_else(|| {
-            let name: &'static Name = Box::leak(Box::new(Name(text.into())));
+            let name: &'static Name = Box::leak(Box::new(Name(Box::leak(text.into()))));
             names.insert(name);
             name
         }))
@@ -46,7 +73,13 @@ impl Id {
     /// The text, for as long as the program runs.
     #[inline]
     pub fn text(&self) -> &'static str {
-        &self.0.0
+        self.0.0
+    }
+
+    /// The same as a value that a phrase marks.
+    #[inline]
+    pub(crate) fn name(self) -> &'static Name {
+        self.0
     }
 }
 
@@ -71,7 +104,7 @@ impl PartialOrd for Id {
 }
 impl Ord for Id {
     fn cmp(&self, other: &Self) -> std::cmp::Ordering {
-        self.0.0.cmp(&other.0.0)
+        self.0.0.cmp(other.0.0)
     }
 }
 
@@ -79,7 +112,7 @@ impl Deref for Id {
     type Target = str;
     #[inline]
     fn deref(&self) -> &str {
-        &self.0.0
+        self.0.0
     }
 }
 impl AsRef<str> for Id {
@@ -109,7 +142,7 @@ impl fmt::Debug for Id {
 }
 impl fmt::Display for Id {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        fmt::Display::fmt(&**self, f)
+        Named(self.text()).fmt(f)
     }
 }
 

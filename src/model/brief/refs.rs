@@ -8,6 +8,7 @@ use std::ops::Deref;
 use super::Value;
 use super::reader::{Node, Reader, describe};
 use super::record::{Field, FieldValue, Ty};
+use crate::text::{Mark, write_marked};
 
 pub use super::names::Id;
 
@@ -41,7 +42,7 @@ impl<K> fmt::Debug for Ref<K> {
 
 impl<K> fmt::Display for Ref<K> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.id)
+        write_marked(Mark::Name, || f.write_str(&self.id))
     }
 }
 

@@ -141,13 +141,13 @@ impl<'a> CacheView<'a> {
         let made = call
             .clone()
             .into_iter()
-            .chain(
-                w.calls_from(on)
-                    .filter(|made| made.is_awaited() && made.callee().is_none_or(|to| to.at.kind != "cache")),
-            )
+            .chain(w.calls_from(on).filter(|made| {
+                made.is_awaited() && made.callee().is_none_or(|to| to.at.kind != "cache" && to.id != self.id)
+            }))
             .collect_vec();
         let named = self.named_store();
-        let own = || only(host.as_ref()?.raw.datasets.elements());
+        // A dataset with its own name describes its machines.
+        let own = || only(host.as_ref()?.raw.datasets.elements().filter(|held| held.id != *self.id));
         let dataset = named.map_or_else(|| w.dataset(own()?), |store| w.dataset(store));
         let holds = |s: &ServiceView<'_>| {
             dataset.as_ref().is_some_and(|d| s.raw.datasets.elements().any(|held| held.id == *d.id))

@@ -120,7 +120,10 @@ impl<'a> CallShares<'a> {
             }
             let here = at[*from].clone();
             let doing = made.operations.as_ref().map(|of| of.iter().map(|o| here.of[*o]).sum::<f64>());
+            // A stated number of calls holds where the mix has no request of their kind: a write can read too.
+            let is_beside_mix = (made.writes || made.reads) && made.call.per_request.is_some() && !self.has_kind(made);
             let kind = match () {
+                () if is_beside_mix => f64::MAX,
                 () if made.writes => here.writes,
                 () if made.reads => here.reads,
                 () => f64::MAX,
@@ -145,6 +148,12 @@ impl<'a> CallShares<'a> {
             self.pass_on(&here, &mut at[*to], made, load);
         }
         Calls { made: calls, cold }
+    }
+
+    /// Whether some workload has requests of the kind that a call carries.
+    fn has_kind(&self, made: &CallTraffic<'_>) -> bool {
+        let mut entering = self.brief.workload.values().map(|workload| self.entering(workload));
+        entering.any(|own| if made.writes { own.writes > 0.0 } else { own.reads > 0.0 })
     }
 
     fn entering(&self, workload: &Workload) -> Arriving {
@@ -235,7 +244,9 @@ fn hits(brief: &Brief, caches: &Caches<'_>, id: Id, call: &Call) -> Vec<(Id, f64
     let (Some(from), Some(to)) = (&call.from, &call.to) else { return Vec::new() };
     let holds = |store: &Id| {
         let datasets = brief.service.get(&to.id).and_then(|s| s.datasets.as_ref());
-        *store == to.id || datasets.is_some_and(|all| all.iter().any(|d| d.id == *store))
+        // A message is sent whatever its consumer reads later.
+        let is_message = call.queue.is_some() || call.r#async == Some(true);
+        *store == to.id || !is_message && datasets.is_some_and(|all| all.iter().any(|d| d.id == *store))
     };
     let before =
         |(on, store, ..): &&(&Id, Option<&Id>, Id, &Cache)| **on == id || **on == from.id && store.is_some_and(&holds);

@@ -72,11 +72,14 @@ impl Level {
     }
 }
 
-/// The replicas of each region; evenly spread unless the placement lists each.
+/// The replicas of each region; evenly spread over a pattern, and all in the first region without a placement.
 fn regions<'a>(brief: &'a Brief, r: &'a Replication) -> Option<Vec<(&'a str, u64)>> {
     let mut listed: Vec<&str> = r.placement.elements().map(|zone| region_of(&zone.id)).collect_vec();
-    if listed.is_empty() || listed.contains(&"*") {
-        listed = brief.region.keys().map(crate::model::brief::Id::text).collect_vec();
+    let all = brief.region.keys().map(crate::model::brief::Id::text);
+    if listed.is_empty() {
+        listed = all.take(1).collect_vec();
+    } else if listed.contains(&"*") {
+        listed = all.collect_vec();
     }
     listed.extend(listed.is_empty().then_some("replica"));
     let mut counts = indexmap::IndexMap::<&str, u64>::new();

@@ -3,12 +3,14 @@
 use std::fmt::{self, Write};
 
 use super::product_defaults::Maker;
+use crate::model::brief::names::Name;
 use crate::model::brief::units::{Dimension, Quantity};
 use crate::model::brief::words::Word;
 use crate::model::brief::{
     Bandwidth, Consistency, DataGrowth, Date, Drift, Fraction, Growth, Id, Or, Rate, Size, Span,
 };
 use crate::text::number::{show_number, show_short};
+use crate::text::{Mark, write_marked};
 
 /// A reference to an entity or a field; cheap to copy, and formatted only for display.
 #[derive(Debug, Clone, Copy, Eq)]
@@ -48,8 +50,8 @@ impl std::hash::Hash for FieldRef {
 
 impl FieldRef {
     /// The name of its entity; empty for a table that has only one.
-    pub(crate) fn name(&self) -> &'static str {
-        self.id.map_or("", |id| id.text())
+    pub(crate) fn name(&self) -> &'static Name {
+        self.id.map_or(Name::NONE, Id::name)
     }
 
     #[inline]
@@ -118,19 +120,21 @@ impl FieldRef {
 
 impl fmt::Display for FieldRef {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.kind)?;
-        if let Some(id) = &self.id {
-            f.write_str(".")?;
-            f.write_str(id)?;
-        }
-        if let Some(id) = &self.sub {
-            write!(f, ".{}.{id}", self.nested())?;
-        }
-        if !self.field.is_empty() {
-            f.write_str(".")?;
-            f.write_str(self.field)?;
-        }
-        Ok(())
+        write_marked(Mark::Path, || {
+            f.write_str(self.kind)?;
+            if let Some(id) = &self.id {
+                f.write_str(".")?;
+                f.write_str(id)?;
+            }
+            if let Some(id) = &self.sub {
+                write!(f, ".{}.{}", self.nested(), id.text())?;
+            }
+            if !self.field.is_empty() {
+                f.write_str(".")?;
+                f.write_str(self.field)?;
+            }
+            Ok(())
+        })
     }
 }
 

@@ -8,8 +8,8 @@ use super::facts::{CallView, DatasetView, ServiceView};
 use crate::collect::{CollectVec, OptionalList};
 use crate::model::brief::catalogue::Kind as ProductKind;
 use crate::model::brief::{
-    Brief, Call, DataClass, Dataset, Delivery, Id, InvariantGuard, OperationKind, QueueKind, RetryOn, Semantics,
-    Service, StoreProduct, TxnProtocol,
+    Brief, Call, DataClass, Dataset, Delivery, Id, IdempotencyMode, InvariantGuard, OperationKind, Or, QueueKind,
+    RetryOn, Semantics, Service, StoreProduct, TxnProtocol,
 };
 
 /// A service that writes to a database and publishes to a broker.
@@ -27,6 +27,8 @@ pub(crate) enum Repeat {
     Redelivery(Id),
     /// This call, or one above it, is retried after the request may have been executed.
     Retry(Id),
+    /// The library that makes the call, whose attempts are not stated.
+    Client,
 }
 
 /// A call to an external service that can be repeated.
@@ -213,7 +215,9 @@ pub(crate) fn repeated_effects(brief: &Brief) -> Vec<RepeatedEffect> {
     let delivers_again = |id: Id| {
         let queue = brief.queue.get(&id)?;
         let again = queue.delivery.map_or(queue.kind != Some(QueueKind::InMemory), |d| d == Delivery::AtLeastOnce);
-        again.then_some(Repeat::Redelivery(id))
+        // A consumer that acknowledges on receipt can still send a failed job again.
+        let is_retried = matches!(queue.max_receives, Some(Or::A(2..)));
+        (again || is_retried).then_some(Repeat::Redelivery(id))
     };
     let redelivery = |call: &Call| delivers_again(call.queue.as_ref().filter(|_| !is_awaited(call))?.id);
     // A call may also end at the queue, which then names its consumer.
@@ -231,7 +235,10 @@ pub(crate) fn repeated_effects(brief: &Brief) -> Vec<RepeatedEffect> {
     let found = |(id, call): (&Id, &Call)| {
         let above = repeated.get(&ends(call)?.0).copied().filter(|_| is_awaited(call));
         let by_queue = above.filter(|cause| matches!(cause, Repeat::Redelivery(_)));
-        let cause = redelivery(call).or(by_queue).or_else(|| retry(id, call)).or(above)?;
+        // The library of such a call may retry, by its known default or by one that the brief does not state.
+        let is_unsafe = call.idempotency.as_ref().is_some_and(|own| own.mode == Some(IdempotencyMode::None));
+        let by_client = if is_unsafe && call.attempts.is_none() { Some(Repeat::Client) } else { None };
+        let cause = redelivery(call).or(by_queue).or_else(|| retry(id, call)).or(above).or(by_client)?;
         Some(RepeatedEffect { call: *id, cause })
     };
     brief.call.iter().filter(|(_, call)| effect(call)).filter_map(found).collect_vec()

@@ -67,7 +67,7 @@ impl ServiceView<'_> {
     /// Its service time, as stated for it, or else the mean of the workloads that enter here.
     pub(crate) fn busy_time(&self) -> Option<Held> {
         let (own, mut trace) = (self.service_time_mean(), Provenance::new());
-        if own.stated() {
+        if self.raw.service_time.is_some() && own.stated() {
             return trace.num(own).filter(|ms| *ms > 0.0).map(|ms| Held { ms, trace });
         }
         let entering =

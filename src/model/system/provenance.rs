@@ -11,6 +11,7 @@ use super::fact::{FieldRef, Input, Known, Origin, Show, Shown};
 use super::unstated::Certainty;
 use crate::collect::{CollectVec, Opaque};
 use crate::model::brief::units::{Dimension, Quantity};
+use crate::text::Phrase;
 
 /// Inputs in the order of their use.
 /// Combined lists share their parts, so recording takes constant time; duplicates are removed when the list is read.
@@ -34,7 +35,7 @@ enum Part {
     /// Inputs that appear in a message but cannot change the result.
     Mentioned(Inputs),
     /// The values of the deciding inputs for which the result holds, in words.
-    Threshold(Box<str>),
+    Threshold(Box<Phrase>),
     /// Evidence of a higher layer, such as a counterexample.
     Attached(Arc<dyn Any + Send + Sync + RefUnwindSafe>),
 }
@@ -130,7 +131,9 @@ impl Inputs {
         self.stated |= stated;
         self.assumed |= assumed;
         let parts = self.parts.get_or_insert_default();
-        if parts.len() > SHORT && self.depth < DEEPEST && Arc::strong_count(parts) > 1 {
+        let is_shared = parts.len() > SHORT && self.depth < DEEPEST && Arc::strong_count(parts) > 1;
+        // Attachments are only looked for at the top.
+        if is_shared && !parts.iter().any(|part| matches!(part, Part::Attached(_))) {
             // Nesting a shared list avoids copying it.
             let shared = Part::All(self.clone());
             (self.parts, self.depth) = (Some(Arc::new(vec![shared])), self.depth + 1);
@@ -267,13 +270,13 @@ impl Provenance {
     }
 
     /// Notes for which values of the deciding inputs the result holds.
-    pub(crate) fn set_threshold(&mut self, text: String) {
+    pub(crate) fn set_threshold(&mut self, text: Phrase) {
         if !self.is_proven() {
-            self.inputs.push(Part::Threshold(text.into()));
+            self.inputs.push(Part::Threshold(Box::new(text)));
         }
     }
 
-    pub(crate) fn threshold(&self) -> Option<&str> {
+    pub(crate) fn threshold(&self) -> Option<&Phrase> {
         self.inputs.parts.as_ref()?.iter().rev().find_map(|part| match part {
             Part::Threshold(text) => Some(&**text),
             _ => None,
@@ -285,7 +288,11 @@ impl Provenance {
     }
 
     pub(crate) fn attached<T: Any>(&self) -> Option<&T> {
-        self.inputs.parts.as_ref()?.iter().find_map(|part| match part {
+        self.attachments().next()
+    }
+
+    pub(crate) fn attachments<T: Any>(&self) -> impl Iterator<Item = &T> {
+        self.inputs.parts.iter().flat_map(|parts| parts.iter()).filter_map(|part| match part {
             Part::Attached(evidence) => (&**evidence as &dyn Any).downcast_ref(),
             _ => None,
         })

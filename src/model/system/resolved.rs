@@ -30,6 +30,8 @@ pub struct System<'a> {
     /// Whether to do without model checks whose results are not cached, because a key press waits.
     pub(crate) defers_searches: bool,
     pub(crate) simulates: Simulates,
+    /// The number of verdicts that share one budget of simulation with this one, itself included.
+    pub(crate) sharing: u64,
     pub(crate) memo: Arc<Memo>,
     pub(crate) searches: Searches,
 }
@@ -139,6 +141,7 @@ impl<'a> System<'a> {
             alone: false,
             defers_searches: false,
             simulates: Simulates::Fully,
+            sharing: 1,
             memo: Arc::default(),
             searches: Searches::default(),
         }
@@ -154,6 +157,7 @@ impl<'a> System<'a> {
             alone: false,
             defers_searches: false,
             simulates: Simulates::Fully,
+            sharing: 1,
             memo: Arc::default(),
             searches: Searches::default(),
         }

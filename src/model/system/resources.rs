@@ -3,12 +3,12 @@
 use super::admitted::{Load, exceeds};
 use super::backing::only;
 use super::fact::{FieldRef, Known, Origin, Shown};
-use super::facts::{CallView, FailureView, LimitView, ServiceView, answers_without};
+use super::facts::{CallView, FailureView, LimitView, ServiceView};
 use super::gates::Copies;
 use super::held::Held;
 use super::provenance::Provenance;
 use crate::collect::CollectVec;
-use crate::model::brief::{BreakerKind, FailureMode, LimitScope, Or, ResourceLimitKind as Kind, ServiceState, Stance};
+use crate::model::brief::{FailureMode, LimitScope, Or, ResourceLimitKind as Kind, ServiceState, Stance};
 use crate::order::Order;
 
 /// Connections that the instances of one caller can open.
@@ -23,6 +23,8 @@ pub(crate) struct Pool {
     pub is_capped: bool,
     /// The instances that a rollout adds, and the inputs of that number.
     pub surge: (f64, Provenance),
+    /// The field for that number, unless it is stated.
+    pub unstated_surge: Option<FieldRef>,
 }
 
 /// The instances that share a resource.
@@ -30,15 +32,6 @@ pub(crate) struct Peers {
     pub now: Option<f64>,
     pub most: Option<f64>,
     pub trace: Provenance,
-}
-
-/// Requests that wait for a callee during a stated slowdown.
-pub(crate) struct Stalled<'a> {
-    pub call: CallView<'a>,
-    pub load: &'a Load,
-    pub held: Held,
-    /// Whether other requests must succeed meanwhile.
-    pub isolated: bool,
 }
 
 fn is_store(s: &ServiceView<'_>) -> bool {
@@ -121,10 +114,13 @@ impl<'a> LimitView<'a> {
 
     /// The stated pools that count against a limit on connections.
     pub(crate) fn pools(&self, t: &mut Provenance) -> Vec<Pool> {
-        let Some(s) = self.holder().filter(|_| self.raw.kind == Some(Kind::Connections)) else { return Vec::new() };
+        // Each connection takes a descriptor too.
+        let (Some(s), Some(Kind::Connections | Kind::Descriptors)) = (self.holder(), self.raw.kind) else {
+            return Vec::new();
+        };
         let pooled = |c: &CallView<'a>| c.pool_size().is_some();
         let mut calls = self.system().calls_to(s.id).filter(pooled).collect_vec();
-        if calls.is_empty() {
+        if calls.is_empty() && self.raw.kind == Some(Kind::Connections) {
             // A caller may state the limit of its database as its own.
             let to_store = |c: &CallView<'_>| {
                 let unlimited = |db: &ServiceView<'_>| self.system().limits_of(db.id).next().is_none();
@@ -163,35 +159,20 @@ impl<'a> LimitView<'a> {
         }
         peers
     }
-
-    /// The calls that hold its threads while a callee is slow and that neither a breaker nor a bulkhead limits.
-    pub(crate) fn stalled(&self, threads: f64) -> Vec<Stalled<'a>> {
-        let Some(s) = self.holder().filter(|_| matches!(self.raw.kind, Some(Kind::Threads))) else { return Vec::new() };
-        let unguarded = |c: &CallView<'_>| {
-            let bulkhead = c.raw.max_concurrency.is_some_and(|most| (most as f64) < threads);
-            let breaker = c.breaker_kind().value.is_some_and(|kind| kind != BreakerKind::None);
-            c.is_awaited() && !bulkhead && !breaker && self.system().limiters_on(c.id).next().is_none()
-        };
-        let calls = self.system().calls_from(s.id).filter(unguarded).collect_vec();
-        let slow = self.system().failures().filter(|f| f.raw.mode == Some(FailureMode::DepSlow));
-        slow.flat_map(|f| calls.iter().filter_map(|c| stall(&f, c)).collect_vec()).collect_vec()
-    }
 }
 
-fn stall<'a>(f: &FailureView<'_>, c: &CallView<'a>) -> Option<Stalled<'a>> {
-    let tolerated = f.raw.stance != Some(Stance::FailStop);
-    c.callee().filter(|callee| tolerated && f.is_expected_of(&callee.at))?;
+/// The time for which a call waits during a slowdown of a stated magnitude.
+fn stall(f: &FailureView<'_>, c: &CallView<'_>) -> Option<Held> {
+    let callee = c.callee().filter(|callee| f.is_expected_of(&callee.at))?;
     let mut trace = Provenance::new();
     trace.note(f.at.field("mode"), Origin::Stated, Shown::Word(FailureMode::DepSlow.word()));
-    // Without a stated magnitude, the callee may be slower than any timeout.
-    let ms = match f.raw.magnitude {
-        Some(Or::A(delay)) => delay.get(),
-        Some(Or::B(Or::B(Or::B(factor)))) => factor * c.callee()?.held()?.ms,
-        _ => f64::INFINITY,
+    let ms = match f.raw.magnitude? {
+        Or::A(delay) => delay.get(),
+        Or::B(Or::B(Or::B(factor))) => factor * callee.held()?.ms,
+        Or::B(_) => f64::INFINITY,
     };
-    let held = Some(c.until_timeout(Held { ms, trace })).filter(|held| held.ms.is_finite())?;
-    let isolated = f.raw.stance == Some(Stance::TolerateTransparent) || answers_without(c.raw) || c.share() < 1.0;
-    Some(Stalled { call: c.clone(), load: c.admitted()?, held, isolated })
+    c.admitted()?;
+    Some(c.until_timeout(Held { ms, trace })).filter(|held| held.ms.is_finite())
 }
 
 impl CallView<'_> {
@@ -213,10 +194,12 @@ impl CallView<'_> {
         let size = self.pool_size()?;
         let (at, size, instances) = (size.at, t.take(size)? as f64, Copies::of_callers(self, t)?);
         let mut inputs = Provenance::new();
-        let surge = self.caller()?.surge(instances.least as u64, &mut inputs).unwrap_or(0);
+        let stated_surge = self.caller()?.surge(instances.least as u64, &mut inputs);
+        let surge = stated_surge.unwrap_or(0);
+        let unstated_surge = if stated_surge.is_none() { Some(self.caller()?.update_surge().at) } else { None };
         let running = self.caller()?.raw.replicas.map_or(instances.least, |now| now as f64);
         let is_capped = self.caller()?.raw.max_replicas.is_some();
-        Some(Pool { at, size, instances, running, is_capped, surge: (surge as f64, inputs) })
+        Some(Pool { at, size, instances, running, is_capped, surge: (surge as f64, inputs), unstated_surge })
     }
 
     /// Its time in flight during the worst slowdown that has a stated magnitude and must be invisible to users.
@@ -226,7 +209,7 @@ impl CallView<'_> {
                 && f.raw.stance == Some(Stance::TolerateTransparent)
                 && f.raw.magnitude.is_some()
         };
-        let times = self.system().failures().filter(invisible).filter_map(|f| Some(stall(&f, self)?.held));
+        let times = self.system().failures().filter(invisible).filter_map(|f| stall(&f, self));
         times.filter(|held| held.ms > 0.0).max_by(|a, b| a.ms.total_cmp(&b.ms))
     }
 }

@@ -12,6 +12,7 @@ use crate::formulas::deadline::child_ms;
 use crate::model::brief::units::{Quantity, show_ms};
 use crate::model::brief::{self, BackoffKind, Call, DeadlineSource, Or};
 use crate::order::Order;
+use crate::text::{Phrase, phrase};
 
 /// The deadline or timeout that first ends the wait for a service.
 #[derive(Debug, Clone, Copy)]
@@ -88,18 +89,18 @@ pub(crate) enum Limit {
 }
 
 impl Limit {
-    pub fn describe(self, w: &System<'_>) -> String {
-        let Self::Above(ms, who) = self else { return "its own deadline".to_owned() };
+    pub fn describe(self, w: &System<'_>) -> Phrase {
+        let Self::Above(ms, who) = self else { return "its own deadline".into() };
         let ms = show_ms(ms);
-        let call = |i: usize| w.brief.call.get_index(i).map_or("a call", |(id, _)| id);
+        let call = |i: usize| w.brief.call.get_index(i).map_or_else(|| "a call".into(), |(id, _)| Phrase::of(id));
         match who {
             Waiter::Workload(i) => {
                 let (workload, stated) = w.brief.workload.get_index(i).unzip();
                 let limit = if stated.is_some_and(|x| x.deadline.is_none()) { "latency objective" } else { "deadline" };
-                format!("workload {} has a {limit} of {ms}", workload.map_or("of this", |id| id))
+                phrase!("workload {} has a {limit} of {ms}", workload.map(Phrase::of).unwrap_or_default())
             }
-            Waiter::Timeout(i) => format!("an attempt of {} times out after {ms}", call(i)),
-            Waiter::Deadline(i) => format!("{} has a deadline of {ms}", call(i)),
+            Waiter::Timeout(i) => phrase!("an attempt of {} times out after {ms}", call(i)),
+            Waiter::Deadline(i) => phrase!("{} has a deadline of {ms}", call(i)),
         }
     }
 }

@@ -2,6 +2,7 @@
 //!
 //! Services and calls are identified by their position in the file.
 
+use crate::text::{Joined, Phrase};
 use foldhash::HashSet;
 
 use super::flow::Link;
@@ -84,7 +85,7 @@ impl CallGraph {
     }
 
     /// The services along a path: "gateway > orders > payments".
-    pub(crate) fn path_text(&self, calls: &[usize]) -> String {
+    pub(crate) fn path_text(&self, calls: &[usize]) -> Phrase {
         let ends = || calls.iter().filter_map(|call| self.ends[*call]);
         self.chain_text(ends().take(1).map(|(from, _)| from).chain(ends().map(|(_, to)| to)))
     }
@@ -98,11 +99,11 @@ impl CallGraph {
     }
 
     /// The services of the cycle, back to the first: "orders > payments > orders".
-    pub(crate) fn cycle_text(&self) -> String {
+    pub(crate) fn cycle_text(&self) -> Phrase {
         self.chain_text(self.cycle.iter().chain(self.cycle.first()).copied())
     }
 
-    fn chain_text(&self, services: impl Iterator<Item = usize>) -> String {
-        services.map(|service| self.services[service].text()).collect_vec().join(" > ")
+    fn chain_text(&self, services: impl Iterator<Item = usize>) -> Phrase {
+        services.map(|service| self.services[service]).joined(" > ")
     }
 }

@@ -48,7 +48,7 @@ region.us.zones = ['a', 'b', 'c']
 workload.web = {{ entry_service = 'api', rate_peak = '{peak}/s', rate_avg = '{mean}/s', mix = {{ read = {reads:.1}, write = {writes} }}{skew} }}
 failure.f = {{ mode = '{mode}', stance = 'tolerate_transparent' }}
 failure.oops = {{ mode = 'operator_error', stance = 'tolerate_degraded', scope = ['dataset.db'] }}
-service.api = {{ replicas = {api}, placement = ['*/*'], service_time.mean = '{ms}ms'@api }}
+service.api = {{ update.surge = 0, replicas = {api}, placement = ['*/*'], service_time.mean = '{ms}ms'@api }}
 service.worker = {{ replicas = {workers}, placement = ['*/*']@worker }}
 service.mail = {{ external = true@mail }}
 dataset.db = {{ product = 'cassandra', {data}, item_bytes.p50 = '{size}', partitioning.nodes = {nodes}, \

@@ -111,7 +111,7 @@ fn a_limit_on_connections_keeps_no_promise_until_the_pools_are_stated() {
     assert_eq!(promise(&brief, "peak/workload.web").0, "open");
     let pooled = |size| {
         format!("{brief}call.api-db = {{ from = 'api', to = 'db', max_concurrency = {size} }}\n")
-            .replace("capacity = '100000/s',", "replicas = 10, capacity = '100000/s',")
+            .replace("capacity = '100000/s',", "replicas = 10, update.surge = 0, capacity = '100000/s',")
     };
     assert_eq!(promise(&pooled(10), "peak/workload.web").0, "kept");
     has_finding(&pooled(11), "error SIZ-02 the callers of db can open 110 connections, but it accepts 100");

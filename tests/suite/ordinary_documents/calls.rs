@@ -154,6 +154,11 @@ fn a_slow_provider_gives_no_time_to_requests_that_fail_for_another_part() {
 
 /// Scans only write through tracker, and lookups only read through viewer. Neither workload states a mix.
 fn reads_and_writes(more: &str) -> String {
+    reads_and_writes_by("leader_local", more)
+}
+
+fn reads_and_writes_by(read_path: &str, more: &str) -> String {
+    let replicas = format!("n = 3\nread_path = '{read_path}'");
     let tables = "[dataset.parcels.operation]\nadd = { kind = 'write', idempotent = 'keyed' }\nget.kind = 'read'\n\
         [workload.lookups]\nentry_service = 'app'\nrate_peak = '100/s'\n[service.app]\n[service.viewer]\n\
         [call.view]\nfrom = 'app'\nto = 'viewer'\n[call.get]\nfrom = 'viewer'\nto = 'parcels'\n";
@@ -161,7 +166,7 @@ fn reads_and_writes(more: &str) -> String {
         (", mix = { read = 0.75, write = 0.25 }", ""),
         ("attempts = 1", "attempts = 1, operations = ['parcels.add']"),
         ("rpo = \"0s\"", "node_capacity = '500/s'"),
-        ("n = 3", "n = 3\nread_path = 'leader_local'"),
+        ("n = 3", replicas.as_str()),
     ];
     super::document(&changes, &format!("{tables}{more}"))
 }
@@ -179,10 +184,15 @@ fn a_call_to_a_service_has_only_the_operations_that_the_service_uses() {
 
 #[test]
 fn calls_that_name_their_operations_need_no_mix_for_the_load_of_a_node() {
-    for (operations, is_known) in
-        [("['parcels.get']", true), ("['parcels.add']", true), ("['parcels.get', 'parcels.add']", false)]
-    {
-        let text = reads_and_writes(&format!("operations = {operations}"));
+    // A leader that takes every read and write has the same load with any mix.
+    let both = "['parcels.get', 'parcels.add']";
+    for (operations, path, is_known) in [
+        ("['parcels.get']", "follower", true),
+        ("['parcels.add']", "follower", true),
+        (both, "follower", false),
+        (both, "leader_local", true),
+    ] {
+        let text = reads_and_writes_by(path, &format!("operations = {operations}"));
         assert_eq!(text.contains("| 500/s: short |"), is_known, "{text}");
         assert_eq!(text.contains("risk needs a decision"), is_known, "{text}");
     }

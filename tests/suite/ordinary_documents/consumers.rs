@@ -192,8 +192,8 @@ const QUEUE: &str = "kind = 'broker_queue'";
 
 #[test]
 fn slow_consumers_get_a_number_of_instances_and_leave_the_requests_alone() {
-    // 80/s at 90% utilisation of two zones out of three need 134/s.
-    for (replicas, each, needed) in sample([(3, 20, 7), (6, 10, 14), (3, 25, 6)], 1) {
+    // 80/s at 90% utilisation of two zones out of three need 134/s, in three equal zones.
+    for (replicas, each, needed) in sample([(3, 20, 9), (6, 10, 15), (3, 25, 6)], 1) {
         let worker = format!("replicas = {replicas}\ninstance_capacity = '{each}/s'");
         let text = crate::page::document_of(&jobs(QUEUE, &worker, ""));
         assert_has(&text, &[&format!("run {needed} instances"), "Holds only with at most"]);
@@ -203,16 +203,17 @@ fn slow_consumers_get_a_number_of_instances_and_leave_the_requests_alone() {
 
 #[test]
 fn the_late_messages_of_a_peak_are_counted_against_the_budget() {
-    // Against 60/s, a peak of 80/s for 2 h ends with a wait of 40 min. Of its 576,000 messages, 7/8 wait over 5 min.
+    // Against 60/s, a peak of 80/s for 2 h ends with a wait of 40 min. Of its 576,000 messages, 7/8 wait over 5 min,
+    // and so do 7/8 of the 288,000 that arrive while its backlog drains.
     // The budget is 1% of 40/s for 30 days, or 1,036,800 messages.
     let brief = jobs(QUEUE, "replicas = 3\ninstance_capacity = '20/s'", "");
     for (old, new, state, evidence) in [
-        ("5min", "5min", "open", "at most 2 peaks in 30d"),
-        ("5min", "30min", "open", "at most 7 peaks in 30d"),
-        ("ratio = 1,", "ratio = 1.2,", "open", "at most 1 burst in 30d"),
-        ("'99%'\nthreshold", "'99.9%'\nthreshold", "broken", "486% of the error budget of 30d"),
-        ("threshold", "window = '7d'\nthreshold", "broken", "208% of the error budget of 7d"),
-        ("'2h'", "'5h'", "broken", "132% of the error budget"),
+        ("5min", "5min", "open", "at most 1 peak in 30d"),
+        ("5min", "30min", "open", "at most 4 peaks in 30d"),
+        ("ratio = 1,", "ratio = 1.2,", "broken", "109% of the error budget"),
+        ("'99%'\nthreshold", "'99.9%'\nthreshold", "broken", "729% of the error budget of 30d"),
+        ("threshold", "window = '7d'\nthreshold", "broken", "312% of the error budget of 7d"),
+        ("'2h'", "'5h'", "broken", "198% of the error budget"),
         ("replicas = 3\n", "replicas = 3\nmax_replicas = 6\nscaling.delay = '1h'\n", "open", "if peaks are rare"),
     ] {
         let found = crate::served::promise(&brief.replace(old, new), "objective/slo.soon");

@@ -170,7 +170,7 @@ fn the_steps_of_a_counterexample_stand_once() {
     for product in ["postgresql", "mysql", "other"] {
         let claim = ("rpo = \"0s\"", "operation.read = { kind = 'read', consistency = ['ryw'] }");
         let text = document(&[("postgresql", product), claim, ("\"tolerate_degraded\"", "'out_of_scope'")], "");
-        assert_has(&text, &["provides read-your-writes\" is violated.\n", "- Client 1 writes value 1"]);
+        assert_has(&text, &["refutes that it provides read-your-writes.\n", "- Client 1 writes value 1"]);
         assert_eq!(text.matches("writes value 1").count(), 1, "{text}");
     }
 }
@@ -180,7 +180,10 @@ fn a_product_alone_has_no_replicas_to_promote() {
     let (_, replication) = super::TRACKER.split_once("rpo = \"0s\"").unwrap();
     for product in ["postgresql", "mysql", "mongodb", "cassandra"] {
         let text = document(&[(replication, ""), ("postgresql", product)], "");
-        assert_has(&text, &["`parcels` may stop, as no replicas are stated", "Not known for `parcels`"]);
+        assert_has(
+            &text,
+            &["`parcels` may stop, as the brief does not describe the replication", "Not known for `parcels`"],
+        );
         assert_lacks(&text, &["promotes a replica", "not yet replicated", "resume after"]);
     }
 }

@@ -8,7 +8,7 @@ use crate::page::{document_of, exported};
 fn a_time_limit_without_its_percentile_stays_a_goal() {
     for (sli, words) in [("latency", "latency"), ("queue_age", "queue age"), ("freshness", "freshness")] {
         let text = document(&[], &format!("[slo.soon]\nworkload = 'scans'\nsli = '{sli}'\nthreshold = '5s'"));
-        assert_has(&text, &[&format!("The {words} of scans is within 5 s"), "the objective of soon"]);
+        assert_has(&text, &[&format!("The {words} of `scans` is within 5 s"), "the objective of `soon`"]);
     }
 }
 

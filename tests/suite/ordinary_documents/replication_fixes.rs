@@ -118,14 +118,14 @@ fn a_managed_store_reads_the_latest_value_before_its_claim_is_weakened() {
 #[test]
 fn no_fix_needs_a_feature_that_the_product_lacks() {
     let cases = [
-        (store("elasticache", 1, NO_LOSS, ""), "Amazon ElastiCache cannot", "flush to disk"),
+        (store("elasticache", 1, NO_LOSS, ""), "unlike Amazon ElastiCache", "flush to disk"),
         (
             store("elasticache", 1, NO_LOSS, ""),
             "Proposed for `parcels`: keep the data in another store |",
             "`: no setting",
         ),
-        (store("redis", 1, NO_LOSS, ""), "Redis cannot", "wait for a replica"),
-        (store("redis", 3, OWN_WRITES, ""), "Redis cannot", "change the setting"),
+        (store("redis", 1, NO_LOSS, ""), "unlike Redis", "wait for a replica"),
+        (store("redis", 3, OWN_WRITES, ""), "unlike Redis", "change the setting"),
         (store("redis", 3, OWN_WRITES, "read_path = 'follower'"), "a failure can still break the claim", "token"),
         (store("cassandra", 3, LATEST, ""), "serial reads).", "logical versions"),
         (store("elasticsearch", 3, OWN_WRITES, "read_path = 'nearest'"), "after a refresh", "read from the leader"),

@@ -18,7 +18,7 @@ fn is_at(row: &CallRow, path: &str) -> bool {
 
 /// The store that the call of a field goes to.
 pub(super) fn callee(w: &System<'_>, path: &str) -> Option<&'static str> {
-    awaited(w).into_iter().find(|row| is_at(row, path) && row.to.kind == "dataset").map(|row| row.to.name())
+    awaited(w).into_iter().find(|row| is_at(row, path) && row.to.kind == "dataset").map(|row| &**row.to.name())
 }
 
 pub(super) fn amplification(w: &System<'_>, path: &str, cells: usize) -> Option<Picture> {
@@ -68,8 +68,10 @@ pub(super) fn waterfall(w: &System<'_>, path: &str, cells: usize) -> Option<Pict
     let (mut focus, mut starts) = (None, foldhash::HashMap::<&str, f64>::default());
     for row in awaited(w).into_iter().filter(|row| row.remark != "message") {
         let Some(call) = w.call(row.at.name()).filter(|call| call.timeout().stated()) else { continue };
-        let (label, start) =
-            (format!("{} → {}", row.from.name(), row.to.name()), starts.get(row.from.name()).copied().unwrap_or(0.0));
+        let (label, start) = (
+            format!("{} → {}", row.from.name(), row.to.name()),
+            starts.get(&**row.from.name()).copied().unwrap_or(0.0),
+        );
         focus = focus.or(is_at(row, path).then_some(all.len()));
         starts.entry(row.to.name()).or_insert(start);
         let Some(Or::A(timeout)) = call.timeout().value else {

@@ -110,5 +110,5 @@ pub(crate) fn worst_risk(facts: &Assessment, id: &CardId) -> Option<(Severity, S
     };
     let worst = facts.keys.open.iter().filter(|finding| finding.grade().is_proven()).take(super::PAGE).find(is_own)?;
     let w = facts.system();
-    Some((worst.severity, plain_sentence(&w, &worst.rule.headline_for(&worst.at, &w))))
+    Some((worst.severity, plain_sentence(&w, worst.rule.headline_for(&worst.at, &w))))
 }

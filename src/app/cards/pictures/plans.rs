@@ -11,8 +11,8 @@ use crate::model::brief::Id;
 use crate::model::brief::states::Timeline;
 use crate::model::brief::units::Quantity;
 use crate::model::system::System;
-use crate::text::capital;
 use crate::text::number::exact_percent;
+use crate::text::{capital, phrase};
 
 pub(super) fn lease(w: &System<'_>, id: Id, cells: usize) -> Option<Picture> {
     let lock = w.written().lock.get(&id)?;
@@ -75,7 +75,7 @@ pub(super) fn failures(w: &System<'_>, cells: usize) -> Option<Picture> {
         let effect = if row.harms.is_empty() {
             row.effect.users.clone()
         } else {
-            format!("{}; {}", row.effect.users, row.effect.data)
+            phrase!("{}; {}", row.effect.users, row.effect.data)
         };
         let [cause, effect] =
             [wrapped(&row.condition(), Tone::Plain, left), wrapped(&effect, tone, cells.saturating_sub(left + 2))];
@@ -95,9 +95,9 @@ pub(super) fn summary(facts: &Assessment, cells: usize) -> Option<Picture> {
             .fix
             .iter()
             .filter_map(|fix| fix.text.split("; ").next())
-            .map(|task| plain_sentence(&w, &format!("fix: {task}")));
+            .map(|task| plain_sentence(&w, format!("fix: {task}")));
         let room = cells.saturating_sub(3);
-        let own = wrapped(&plain_sentence(&w, &risk.headline(&w)), tone, room)
+        let own = wrapped(&plain_sentence(&w, risk.headline(&w)), tone, room)
             .into_iter()
             .chain(fix.flat_map(|fix| wrapped(&fix, Tone::Muted, room)));
         lines.extend(own.enumerate().map(|(place, line)| {

@@ -40,11 +40,11 @@ fn as_change(w: &System<'_>, risk: &Risk) -> Option<Edit> {
 }
 
 fn decision(facts: &Assessment, w: &System<'_>, risk: &Risk, number: usize) -> Row {
-    let headline = plain_sentence(w, &risk.headline(w));
-    let fix = risk.fix.as_ref().map(|fix| (plain_sentence(w, &fix.says()), fix.edits.clone()));
+    let headline = plain_sentence(w, risk.headline(w));
+    let fix = risk.fix.as_ref().map(|fix| (plain_sentence(w, fix.says()), fix.edits.clone()));
     let advice =
         fix.as_ref().filter(|(_, edits)| edits.is_empty()).map_or_else(String::new, |(text, _)| format!(" {text}"));
-    let question = format!("{headline} {}{advice}", plain_sentence(w, &risk.consequence(w)));
+    let question = format!("{headline} {}{advice}", plain_sentence(w, risk.consequence(w)));
     let mut row = Row::new("waiver", &format!("Risk {number}"), question)
         .showing(Some(headline))
         .offering(Some(Choice::new("leave", "The document asks for a decision").or("leave it, later")));

@@ -13,7 +13,7 @@ use crate::app::report::list::{LazyList, strings};
 use crate::app::report::promise::{Promise, tally};
 use crate::collect::CollectVec;
 use crate::evaluation::promises::Tally;
-use crate::evaluation::rules::{self, Counts, PromiseKind, Severity};
+use crate::evaluation::rules::{self, Counts, Listed, PromiseKind, Severity};
 
 #[derive(Serialize)]
 pub(crate) struct CheckReport<'a> {
@@ -42,7 +42,10 @@ impl<'a> CheckReport<'a> {
     /// Adds the table of failures, whose time grows with the product of parts and calls.
     pub fn with_failures(self, run: CheckRun<'a>) -> Self {
         let rows = run.briefs.iter().flat_map(|brief| {
-            brief.facts.failures().iter().map(|row| InFile { file: brief.name, item: Failure::new(row) })
+            let system = brief.facts.system();
+            let proven = brief.report.open.iter().filter(|finding| finding.grade().is_proven()).collect_vec();
+            let failure = |row| InFile { file: brief.name, item: Failure::new(row, &proven, &system) };
+            brief.facts.failures().iter().map(failure).collect_vec()
         });
         Self { failures: Some(rows.collect_vec()), ..self }
     }

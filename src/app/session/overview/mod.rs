@@ -202,7 +202,7 @@ fn objectives(w: &System<'_>, figures: &[Figure], promises: &Promises) -> Vec<Ob
                 format!("expected {}", gives.words(judged.trace.any_assumed()))
             }
             _ if promise.findings.is_empty() => judged.cause.clone(),
-            _ => promise.reason(),
+            _ => promise.reason().into_string(),
         };
         let budget = figures.iter().find(|f| f.id == "D01" && f.part == "time" && f.at == slo.at);
         let budget = budget.map_or_else(String::new, |f| {

@@ -6,6 +6,7 @@ use crate::evaluation::assessment::Assessment;
 use crate::evaluation::assessment::failures::Row;
 use crate::evaluation::assessment::tables::{calls, capacity, quorums, stores};
 use crate::evaluation::numbers::checks::HIGHEST_SHOWN;
+use crate::text::Phrase;
 
 pub(super) fn write(page: &mut Page, facts: &Assessment) {
     let w = facts.system();
@@ -17,8 +18,8 @@ pub(super) fn write(page: &mut Page, facts: &Assessment) {
             ("backup", own.backup),
         ];
         let compared = quorums::comparisons(&w).into_iter().find(|quorums| quorums.at == own.at);
-        let overlap = compared.map(|mut quorums| ("overlap", quorums.rows.swap_remove(0).swap_remove(1)));
-        (own.at.name().to_owned(), cells.into_iter().chain(overlap).collect_vec())
+        let overlap = compared.map(|mut quorums| ("overlap", quorums.rows.swap_remove(0).swap_remove(1).into()));
+        (own.at.name().to_string(), cells.into_iter().chain(overlap).collect_vec())
     };
     table(page, "Stores:", stores::stores(&w).into_iter().map(store));
     let call = |own: calls::CallRow| {
@@ -27,12 +28,14 @@ pub(super) fn write(page: &mut Page, facts: &Assessment) {
             ("timeout", own.timeout),
             ("attempts", own.attempts),
             ("amplified", own.amplification),
-            ("safe twice", own.is_safe),
+            ("safe twice", own.repeat.words().to_owned()),
         ];
-        (format!("{} > {}", own.from.name(), own.to.name()), cells.into())
+        (format!("{} > {}", own.from.name(), own.to.name()), cells.map(|(label, text)| (label, text.into())).into())
     };
     table(page, "Calls:", calls::calls(&w).iter().cloned().map(call));
-    let needs = capacity::main_rows(&w).into_iter().map(|row| (row.comparison(), vec![("because", row.arithmetic())]));
+    let needs = capacity::main_rows(&w)
+        .into_iter()
+        .map(|row| (row.comparison().into_string(), vec![("because", row.arithmetic())]));
     table(page, "Needs:", needs);
     table(page, "Failures:", facts.failures().iter().map(failure));
 }
@@ -73,7 +76,7 @@ pub(super) fn limits(page: &mut Page, facts: &Assessment, all: bool) {
     page.gap();
 }
 
-type Cells = (String, Vec<(&'static str, String)>);
+type Cells = (String, Vec<(&'static str, Phrase)>);
 
 fn failure(row: &Row) -> Cells {
     let effect = row.effect.clone();
@@ -81,7 +84,7 @@ fn failure(row: &Row) -> Cells {
         ("users see", effect.users),
         ("because", effect.because.unwrap_or_default()),
         ("data", effect.data),
-        ("not stated", crate::text::some_of(&row.waits_for, 3)),
+        ("not stated", Phrase::some_of(&row.waits_for, 3)),
     ];
     (format!("If {}{}", row.condition(), if effect.is_tolerated { " (to be tolerated)" } else { "" }), cells)
 }

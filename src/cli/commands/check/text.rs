@@ -17,8 +17,7 @@ use crate::evaluation::rules::Severity;
 use crate::evaluation::rules::{Counts, Finding, Fix, Grade, Listed, Touches, UNSTATED, by_rule};
 use crate::model::brief::Date;
 use crate::model::system::Certainty;
-use crate::text::agree;
-use crate::text::some_of;
+use crate::text::{agree, some_of};
 
 /// Findings of one rule that the short text prints; the others are counted.
 pub(super) const MAX_PER_RULE: usize = 12;
@@ -160,7 +159,7 @@ impl FileText<'_> {
             &format!(
                 "{} {}",
                 label(lead),
-                if is_repeated { lead.rule.title.to_owned() } else { risk.headline(&system) }
+                if is_repeated { lead.rule.title.to_owned() } else { risk.headline(&system).into_string() }
             ),
         );
         if in_full {

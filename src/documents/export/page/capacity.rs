@@ -4,7 +4,7 @@ use super::design::worst;
 use super::{Page, line, paragraphs, table};
 use crate::collect::CollectVec;
 use crate::evaluation::assessment::tables::capacity::main_rows;
-use crate::evaluation::numbers::sizing::{ITEM_AS_REQUEST, MINIMUMS, Resource, Row, Verdict, sizing};
+use crate::evaluation::numbers::sizing::{MINIMUMS, Resource, Row, Verdict, sizing};
 
 const ROWS: usize = 14;
 
@@ -28,13 +28,13 @@ pub(in crate::documents::export) fn rows(p: &Page<'_>, wanted: impl Fn(&Row) -> 
         // The last line of the document names the assumption about the size of an item, once.
         let need = if row.is_lower_bound() { format!("At least {need}") } else { need };
         let need = if row.is_problem() { format!("**{need}**") } else { need };
-        [p.cell(&row.title()), usual, need, has, p.cell(&row.arithmetic().replace(&format!("; {ITEM_AS_REQUEST}"), ""))]
+        [p.cell(row.title()), usual, need, has, p.cell(row.arithmetic_with(None))]
     });
     paragraphs([table(["Part", "Usual peak", "Needs", "Has", "Because"], rows), p.more(omitted, "row", "capacity")])
 }
 
 pub(in crate::documents::export) fn capacity(p: &Page<'_>) -> String {
     let list = rows(p, |_| true);
-    let first = sizing(p.system()).first_limit.as_deref().map_or_else(String::new, |limit| p.sentence(limit));
+    let first = sizing(p.system()).first_limit.as_ref().map_or_else(String::new, |limit| p.sentence(limit));
     if list.is_empty() { list } else { paragraphs([list, line([MINIMUMS.to_owned(), first])]) }
 }

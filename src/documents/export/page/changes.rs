@@ -4,7 +4,6 @@ use indexmap::IndexSet;
 
 use super::{Page, course, table};
 use crate::collect::{CollectVec, OptionalList};
-use crate::documents::decision::typeset::task;
 use crate::documents::export::escape::{code, markdown};
 use crate::evaluation::assessment::risks::Risk;
 use crate::evaluation::assessment::tables::{NOT_STATED, safeguards};
@@ -13,7 +12,7 @@ use crate::evaluation::rules::{BROKEN_CHECK, Fix, UNSAFE_ROLLBACK};
 use crate::model::brief::{Change, Id};
 use crate::model::system::System;
 use crate::order::Order;
-use crate::text::{capital, join};
+use crate::text::{Named, Phrase, capital, phrase};
 
 /// The most risks that get a row.
 const PROPOSED: usize = 10;
@@ -37,19 +36,26 @@ fn resolves(w: &System<'_>, change: &Change, risk: &Risk) -> bool {
 /// A row has to be understood without its risk, so it names the parts that a fix changes.
 fn proposal(p: &Page<'_>, risk: &Risk, fix: &Fix) -> String {
     const NAMED: usize = 2;
-    let task = task(p.system(), fix);
-    let edits = fix.plain_edits(p.system().written());
+    let (w, action) = (p.system(), risk.words_of(fix).action);
+    let edits = fix.plain_edits(w.written());
     let mut ids: IndexSet<&str> = edits.iter().filter_map(|edit| edit.path().split('.').nth(1)).collect();
-    if edits.is_empty() && !task.contains('`') {
-        ids.extend(risk.findings.iter().filter_map(|finding| Some(finding.at.first()?.name())));
+    if edits.is_empty() && !action.has_names() {
+        ids.extend(risk.findings.iter().filter_map(|finding| Some(&**finding.at.first()?.name())));
     }
-    let names: Vec<String> = ids.iter().map(|id| p.text(id)).filter(|name| name.starts_with('`')).collect_vec();
-    let is_named = |name: &String| name.split(" → ").last().is_some_and(|part| task.contains(part));
-    if names.is_empty() || names.len() > NAMED || names.iter().any(is_named) {
-        format!("Proposed: {task}")
+    ids.retain(|id| is_entity(w, id));
+    let callee = |id: &str| w.call(id).and_then(|call| call.callee());
+    let is_named = |id: &&str| action.names(id) || callee(id).is_some_and(|to| action.names(to.id));
+    if ids.is_empty() || ids.len() > NAMED || ids.iter().any(is_named) {
+        format!("Proposed: {}", p.text(action))
     } else {
-        format!("Proposed for {}: {task}", join(names, "and"))
+        p.text(phrase!("Proposed for {}: {action}", Phrase::join(ids.iter().map(Named), "and")))
     }
+}
+
+/// Whether the brief has a part, a call or a workload of that name. A fix can also edit a goal, or add an entity.
+fn is_entity(w: &System<'_>, id: &str) -> bool {
+    let kinds = ["service", "dataset", "queue", "cache", "call", "workload", "lock", "transaction"];
+    kinds.iter().any(|kind| w.written().as_filed().has(&format!("{kind}.{id}")))
 }
 
 pub(in crate::documents::export) fn changes(p: &Page<'_>) -> String {

@@ -11,8 +11,8 @@ use crate::evaluation::rules::course::{REMAINING, Summary, course};
 use crate::model::brief::states::{Row, Timeline};
 use crate::model::brief::{Change, Id, PhaseKind, Rollback};
 use crate::model::system::System;
-use crate::text::join;
 use crate::text::number::roughly;
+use crate::text::{Phrase, join, phrase};
 
 /// The most differences on the first page.
 const LISTED: usize = 8;
@@ -37,21 +37,20 @@ fn method(p: &Page<'_>, timeline: &Timeline<'_>, id: Id) -> Option<String> {
         .filter(|text| !text.is_empty())
         .map_or_else(String::new, |text| format!(", which {text}"));
     let parts = [
-        (copy.is_some(), copy.unwrap_or_default()),
-        (has(PhaseKind::Replicate), format!("Changes follow through the log of {from}{log}")),
-        (has(PhaseKind::DualWrite), format!("The application writes to {from}, and then to {to}")),
+        (copy.is_some(), copy.map(Phrase::from).unwrap_or_default()),
+        (has(PhaseKind::Replicate), phrase!("Changes follow through the log of {from}{log}")),
+        (has(PhaseKind::DualWrite), phrase!("The application writes to {from}, and then to {to}")),
         (
             is_dual(own.versions),
-            "Each row has a version, so that neither the copy nor a late write replaces a newer one".to_owned(),
+            "Each row has a version, so that neither the copy nor a late write replaces a newer one".into(),
         ),
         (
             is_dual(own.tombstones),
-            "A delete leaves a tombstone in both stores, which is copied too, so that the row cannot come back"
-                .to_owned(),
+            "A delete leaves a tombstone in both stores, which is copied too, so that the row cannot come back".into(),
         ),
-        (is_dual(own.repair), "A second write that fails is repeated before the client gets its answer".to_owned()),
-        (has(PhaseKind::PauseWrites), "Writes pause for the switch".to_owned()),
-        (has(PhaseKind::ReplicateBack), format!("Later changes flow back to {from}, for a rollback")),
+        (is_dual(own.repair), "A second write that fails is repeated before the client gets its answer".into()),
+        (has(PhaseKind::PauseWrites), "Writes pause for the switch".into()),
+        (has(PhaseKind::ReplicateBack), phrase!("Later changes flow back to {from}, for a rollback")),
     ];
     Some(parts.iter().filter(|(applies, _)| *applies).map(|(_, text)| p.sentence(text)).collect_vec().join(" "))
 }
@@ -117,7 +116,7 @@ pub(super) fn phases(p: &Page<'_>) -> Option<String> {
             })
         };
         let risks = p.risks_named(is_here).map(|risks| format!("**{}**", crate::text::capital(&risks)));
-        let time = phase.duration_ms.map(|ms| p.cell(&roughly(ms)));
+        let time = phase.duration_ms.map(|ms| p.cell(roughly(ms)));
         let (step, flag) = (p.cell(&phase.does), stated.flag.as_deref().map(code).unwrap_or_default());
         [
             code(phase.id),

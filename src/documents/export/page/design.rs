@@ -5,7 +5,7 @@ use crate::collect::CollectVec;
 use crate::documents::export::block::Table;
 use crate::documents::export::escape::{code, markdown};
 use crate::evaluation::assessment::risks::{Risk, is_unsafe_repeat};
-use crate::evaluation::assessment::tables::calls::{self, CallRow};
+use crate::evaluation::assessment::tables::calls::{self, CallRow, Repeat};
 use crate::evaluation::assessment::tables::quorums::{Comparison, comparisons};
 use crate::evaluation::assessment::tables::stores::{self, Store};
 use crate::evaluation::assessment::tables::{NOT_STATED, coordination};
@@ -89,7 +89,10 @@ pub(in crate::documents::export) fn calls(p: &Page<'_>, wanted: impl Fn(&CallRow
             p.marked(p.cell(&row.timeout), waits),
             p.cell(&row.attempts),
             p.marked(p.cell(&row.amplification), multiplies),
-            p.marked(p.cell(if p.risks_named(repeats).is_some() { "no" } else { &row.is_safe }), repeats),
+            p.marked(
+                p.cell(if p.risks_named(repeats).is_some() { Repeat::Unsafe } else { row.repeat }.words()),
+                repeats,
+            ),
         ]
     });
     let list = table(["Call", "Peak", "Timeout", "Attempts", "Retry amplification", "Safe to repeat"], rows);
@@ -111,7 +114,8 @@ pub(in crate::documents::export) fn transactions(p: &Page<'_>) -> String {
         let protocol = p.marked(p.cell(&own.protocol), |risk| risk.concerns(&own.at, |_| true));
         [code(own.at.name()), p.cell(&own.participants), protocol, own.steps.iter().map(step).collect_vec().join(", ")]
     });
-    let repeated = if p.places("idempotency") { calls(p, |row| !row.is_safe.is_empty()) } else { String::new() };
+    let repeated =
+        if p.places("idempotency") { calls(p, |row| row.repeat != Repeat::Irrelevant) } else { String::new() };
     paragraphs([repeated, table(["Transaction", "Across", "Protocol", "Steps"], rows)])
 }
 
@@ -131,7 +135,7 @@ pub(in crate::documents::export) fn decisions(p: &Page<'_>) -> String {
             .then(|| format!("a write waits for {}", store.write_waits_for));
         line([
             format!("- {}: {}.", code(store.at.name()), p.text(&store.runs_as)),
-            p.sentence(&waits.unwrap_or_default()),
+            p.sentence(waits.unwrap_or_default()),
         ])
     };
     described.map(item).collect_vec().join("\n")

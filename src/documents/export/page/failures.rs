@@ -9,6 +9,7 @@ use crate::evaluation::assessment::open_questions::open_questions;
 use crate::model::brief::OpenQuestion;
 use crate::model::brief::field_names::fields_in_words;
 use crate::order::Order;
+use crate::text::phrase;
 
 const ROWS: usize = 10;
 
@@ -18,19 +19,22 @@ pub(in crate::documents::export) fn failures(p: &Page<'_>, wanted: impl Fn(&Row)
     let mut shown: Vec<(usize, &Row)> = p.design.failures().iter().filter(|row| wanted(row)).enumerate().collect_vec();
     let omitted = if shown.len() > ROWS + 1 { shown.len() - ROWS } else { 0 };
     let has_risk =
-        |row: &Row| p.design.risks().iter().any(|risk| risk.harms_data_in(row) || risk.harms_users_in(row, w));
+        |row: &Row| p.design.risks().iter().any(|risk| risk.harms_data_in(row, w) || risk.harms_users_in(row, w));
     shown.order_by_cached_key(|(_, row)| (!has_risk(row), !row.effect.is_tolerated, !row.effect.is_harmful));
     shown.truncate(shown.len() - omitted);
     shown.order_by_key(|(place, _)| *place);
     let rows = shown.iter().map(|(_, row)| {
-        // A risk has its own arithmetic.
-        let because =
-            row.effect.because.as_ref().filter(|_| !p.design.risks().iter().any(|risk| risk.harms_users_in(row, w)));
-        let because = because.map_or_else(String::new, |why| format!(". {}", p.cell(why)));
+        // The risk of a part has its own arithmetic, while that of a place can be about another one.
+        let is_told = row.causes.iter().all(|(_, part)| part.is_some())
+            && p.design.risks().iter().any(|risk| risk.harms_users_in(row, w));
+        let because = match &row.effect.because {
+            Some(why) if !is_told => format!(". {}", p.cell(why)),
+            _ => String::new(),
+        };
         [
-            p.cell(&row.condition()),
+            p.cell(row.condition()),
             p.marked(p.cell(&row.effect.users), |risk| risk.harms_users_in(row, w)) + &because,
-            p.marked(p.cell(&row.effect.data), |risk| risk.harms_data_in(row)),
+            p.marked(p.cell(&row.effect.data), |risk| risk.harms_data_in(row, w)),
         ]
     });
     paragraphs([table(["If", "Users see", "Data"], rows), p.more(omitted, "row", "failures")])
@@ -46,7 +50,7 @@ pub(in crate::documents::export) fn questions(p: &Page<'_>) -> String {
 
 fn of_author(p: &Page<'_>, question: &OpenQuestion) -> String {
     let about_field =
-        || Some(p.sentence(&format!("the author is unsure about {}", fields_in_words([&question.path.as_ref()?.id]))));
+        || Some(p.sentence(phrase!("the author is unsure about {}", fields_in_words([&question.path.as_ref()?.id]))));
     let details = [
         question.default_used.as_deref().map(|value| format!("Assumed until then: {}", sentence(value))),
         question.cost_if_wrong.as_deref().map(|cost| format!("At stake: {}", sentence(cost))),

@@ -61,11 +61,12 @@ fn result(p: &Page<'_>, goal: &Goal<'_>) -> String {
                 |risk: &Risk| risk.findings.iter().any(|f| keys.clone().any(|key| key.id() == (f.rule.id, &f.at[..])));
             let risks = p.risks_named(is_behind).or_else(|| goal.promises[0].is_waived.then(|| "accepted".to_owned()));
             // A risk has its own arithmetic; only the case that breaks a tolerated failure is news.
-            let state = if goal.name == "Survives" || risks.as_ref().is_none_or(|risks| risks == "accepted") {
-                with_reason("**Broken**")
-            } else {
-                "**Broken**".to_owned()
-            };
+            let state =
+                if goal.promises[0].at.kind == "failure" || risks.as_ref().is_none_or(|risks| risks == "accepted") {
+                    with_reason("**Broken**")
+                } else {
+                    "**Broken**".to_owned()
+                };
             let findings = p.design.risks().iter().flat_map(|risk| &risk.findings);
             let mut causes = findings.filter(|f| keys.clone().any(|key| key.id() == (f.rule.id, &f.at[..]))).peekable();
             let is_passing = goal.kind() != Kind::Move && causes.peek().is_some() && causes.all(Finding::is_passing);

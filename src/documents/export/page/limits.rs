@@ -25,7 +25,7 @@ pub(in crate::documents::export) fn limits(p: &Page<'_>) -> String {
         let scenario = capital(&markdown(&row.scenario));
         table.row(vec![name(p, row), scenario, need, limit, usage(p, row), markdown(&row.threshold), changed]);
     }
-    let verdicts = line(limits.variants.iter().map(|variant| p.sentence(&variant.sentence())));
+    let verdicts = line(limits.variants.iter().map(|variant| p.sentence(variant.sentence())));
     paragraphs([
         table.compact(),
         p.more(limits.rows.len() - rows.len(), "limit", "limits"),
@@ -68,7 +68,7 @@ fn options(p: &Page<'_>, limits: &Limits, rows: &[Limit]) -> String {
     let mut table = Table::new(&["Limit", "As stated"]);
     table.head.extend(places.iter().map(|place| markdown(&limits.variants[*place].heading())));
     for row in rows {
-        let stated = Cell { text: row.usage_in_words(), is_exceeded: row.is_exceeded() };
+        let stated = Cell { text: row.usage_in_words().into(), is_exceeded: row.is_exceeded() };
         if places.iter().any(|place| row.in_variants[*place].text != stated.text) {
             let cells = places.iter().map(|place| cell(&row.in_variants[*place]));
             table.row([name(p, row), cell(&stated)].into_iter().chain(cells).collect_vec());

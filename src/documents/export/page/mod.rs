@@ -20,6 +20,7 @@ pub(super) mod words;
 
 use std::cell::OnceCell;
 use std::collections::HashMap;
+use std::fmt::Display;
 
 pub use differences::{Changed, changed};
 
@@ -29,10 +30,11 @@ use crate::collect::CollectVec;
 use crate::documents::decision::{Design, typeset};
 use crate::evaluation::assessment::assumptions::assumptions;
 use crate::evaluation::assessment::risks::Risk;
+use crate::evaluation::assessment::tables::NOT_STATED;
 use crate::evaluation::numbers::Figure;
 use crate::evaluation::promises::Tally;
 use crate::model::system::System;
-use crate::text::{agree, join};
+use crate::text::{Phrase, agree, join, phrase};
 
 /// The inputs of one document.
 pub(crate) struct Page<'a> {
@@ -77,15 +79,16 @@ impl<'a> Page<'a> {
     }
 
     /// Plain text of the assessment, for the middle of a sentence.
-    fn text(&self, text: &str) -> String {
+    fn text(&self, text: impl Display) -> String {
         typeset::typeset(self.system(), text)
     }
 
-    fn cell(&self, text: &str) -> String {
-        if text.starts_with("not stated") { self.text(text) } else { typeset::capitalised(self.system(), text) }
+    fn cell(&self, text: impl Display) -> String {
+        let text = Phrase::of(text);
+        if text.starts_with(NOT_STATED) { self.text(text) } else { typeset::capitalised(self.system(), text) }
     }
 
-    fn sentence(&self, text: &str) -> String {
+    fn sentence(&self, text: impl Display) -> String {
         typeset::sentence(self.system(), text)
     }
 
@@ -140,9 +143,12 @@ fn table<const N: usize>(head: [&str; N], rows: impl IntoIterator<Item = [String
 
 /// The last line: the owner, the source, and the assumptions that decide a result.
 pub(super) fn footer(p: &Page<'_>) -> String {
-    let assumed = assumptions(p.system());
-    let assumed =
-        if assumed.is_empty() { String::new() } else { p.sentence(&format!("assumed: {}", assumed.join("; "))) };
+    let assumed = assumptions(p.system(), p.design.failures());
+    let assumed = if assumed.is_empty() {
+        String::new()
+    } else {
+        p.sentence(phrase!("assumed: {}", Phrase::separated(&assumed, "; ")))
+    };
     // Without a risk, the status has this sentence.
     let tally = Some(p.design.promises().tally()).filter(|tally| tally.total() > 0 && !p.design.risks().is_empty());
     let assumed = line([tally.map(Tally::sentence).unwrap_or_default(), assumed]);

@@ -27,13 +27,12 @@ fn reports(w: &System<'_>, finding: &Finding, fault: &Fault, collapse: &Collapse
 }
 
 /// The fault as a clause.
-fn story(fault: &Fault) -> String {
+fn story(p: &Page<'_>, fault: &Fault) -> String {
     let name = fault.part().0;
     match fault.kind {
         Kind::Cold => format!("the cache {} is emptied", code(name)),
         Kind::Capacity if fault.length_ms == 10_000.0 => format!("{} is down for ten seconds", code(name)),
-        _ if name.is_empty() => fault.title(),
-        _ => fault.title().replacen(name, &code(name), 1),
+        _ => p.text(fault.in_words()),
     }
 }
 
@@ -83,7 +82,7 @@ pub(in crate::documents::export) fn simulation(p: &Page<'_>) -> String {
         None => others,
     };
     let text =
-        format!("**Risk {number} in a simulation.** The system does not recover after {}. {advice}", story(fault));
+        format!("**Risk {number} in a simulation.** The system does not recover after {}. {advice}", story(p, fault));
     paragraphs([
         text,
         chart(collapse, changed.as_ref().filter(|(_, recovers)| *recovers).map(|(timeline, _)| timeline)),

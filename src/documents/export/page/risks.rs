@@ -11,7 +11,7 @@ use crate::evaluation::assessment::open_questions::open_questions;
 use crate::evaluation::assessment::risks::Risk;
 use crate::evaluation::flows::Story;
 use crate::evaluation::rules::{CONTRADICTED, Grade, Listed};
-use crate::text::{agree, noun};
+use crate::text::{Phrase, agree, noun};
 
 /// The risks of the first screen.
 const FIRST: usize = 5;
@@ -93,9 +93,10 @@ fn list(p: &Page<'_>, places: Range<usize>) -> String {
         (0..risks.len()).filter(|place| !steps(p, &risks[*place]).is_empty()).take(TOLD).collect_vec();
     let item = |place: usize| {
         let (risk, number) = (&risks[place], format!("{}. ", place + 1));
-        let fix = risk.fix.as_ref().map_or_else(String::new, |fix| format!("*Fix:* {}.", fix_in_full(p.system(), fix)));
+        let fix =
+            risk.fix.as_ref().map_or_else(String::new, |fix| format!("*Fix:* {}.", fix_in_full(p.system(), risk, fix)));
         let steps = if told.contains(&place) { steps(p, risk) } else { Vec::new() };
-        let headline = format!("**{}**", p.sentence(&risk.headline(p.system())));
+        let headline = format!("**{}**", p.sentence(risk.headline(p.system())));
         let first = line([headline, consequence_before(p.system(), risk, &steps)]);
         // The race is in the middle of a counterexample, which a cut would lose.
         let story = itemised(p, &risk.lead().story().filter(|_| steps.len() > STEPS + 1).map_or(steps, Story::turns));
@@ -107,17 +108,19 @@ fn list(p: &Page<'_>, places: Range<usize>) -> String {
 }
 
 /// The counterexample that a search has found.
-fn steps(p: &Page<'_>, risk: &Risk) -> Vec<String> {
+fn steps(p: &Page<'_>, risk: &Risk) -> Vec<Phrase> {
     let lead = risk.lead();
     let claims =
         p.design.checked.iter().filter(|checked| lead.rule == &CONTRADICTED && lead.at.contains(&checked.claim.at));
-    let of_claim = || claims.filter_map(|checked| Some(checked.steps()?.to_vec())).min_by_key(Vec::len);
-    lead.story().map(Story::sentences).or_else(of_claim).unwrap_or_default()
+    let of_claim = || {
+        claims.filter_map(|checked| Some(checked.steps()?.iter().map(Phrase::from).collect_vec())).min_by_key(Vec::len)
+    };
+    lead.story().map(Story::phrases).or_else(of_claim).unwrap_or_default()
 }
 
 /// A longer counterexample keeps its first and last steps.
-fn itemised(p: &Page<'_>, steps: &[String]) -> String {
-    let item = |step: &String| format!("- {}", p.sentence(step));
+fn itemised(p: &Page<'_>, steps: &[Phrase]) -> String {
+    let item = |step: &Phrase| format!("- {}", p.sentence(step));
     let mut items: Vec<String> = steps.iter().map(item).collect_vec();
     if steps.len() > STEPS + 1 {
         let omitted = STEPS / 2..steps.len() - STEPS / 2;

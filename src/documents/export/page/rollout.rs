@@ -9,8 +9,8 @@ use crate::evaluation::assessment::tables::test_plan::{Test, suggested};
 use crate::model::brief::{AlertSeverity, Rollback};
 use crate::model::system::facts::PhaseView;
 use crate::order::Order;
-use crate::text::join;
 use crate::text::number::{percent, show_number};
+use crate::text::{join, phrase};
 
 fn words(text: Option<&str>) -> String {
     text.map(markdown).unwrap_or_default()
@@ -33,7 +33,7 @@ pub(in crate::documents::export) fn phases(p: &Page<'_>) -> String {
             cost.map(|cost| format!("{} of the error budget", percent(crate::text::number::rounded(cost.spent, 2))));
         [
             code(phase.id),
-            p.cell(&traffic.into_iter().flatten().collect_vec().join(" ")),
+            p.cell(traffic.into_iter().flatten().collect_vec().join(" ")),
             stated.flag().as_deref().map(code).unwrap_or_default(),
             words(stated.entry_gate().as_deref()),
             words(stated.exit_gate().as_deref()),
@@ -47,7 +47,7 @@ pub(in crate::documents::export) fn phases(p: &Page<'_>) -> String {
 pub(super) fn rollback(p: &Page<'_>, back: &Rollback) -> String {
     let parts = [
         back.how.as_deref().map(|how| markdown(how.trim_end_matches('.'))),
-        back.time.map(|time| p.text(&format!("within {time}"))),
+        back.time.map(|time| p.text(phrase!("within {time}"))),
         (back.data_safe == Some(true)).then(|| "without data loss".to_owned()),
         (back.point_of_no_return == Some(true)).then(|| "**point of no return**".to_owned()),
     ];
@@ -97,7 +97,7 @@ pub(in crate::documents::export) fn alerts(p: &Page<'_>) -> String {
         let condition = [
             subject,
             stated.threshold().as_deref().map(markdown),
-            stated.r#for().map(|time| p.text(&format!("for {time}"))),
+            stated.r#for().map(|time| p.text(phrase!("for {time}"))),
         ];
         let severity = stated.severity().map(AlertSeverity::in_prose).unwrap_or_default();
         [
@@ -111,7 +111,7 @@ pub(in crate::documents::export) fn alerts(p: &Page<'_>) -> String {
         let pairs = slo.stated().alert_pairs().elements();
         let pairs: Vec<String> =
             pairs.filter_map(|pair| Some(format!("{} for {}", show_number(pair.burn?), pair.long?))).collect_vec();
-        let condition = (!pairs.is_empty()).then(|| p.cell(&format!("a burn rate of {}", join(pairs, "or"))))?;
+        let condition = (!pairs.is_empty()).then(|| p.cell(phrase!("a burn rate of {}", join(pairs, "or"))))?;
         Some([format!("Budget of {}", code(slo.id)), condition, String::new(), String::new()])
     });
     let others = if p.places("alerts") { suggestions(p) } else { Vec::new() };

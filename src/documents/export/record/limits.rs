@@ -40,8 +40,8 @@ fn results(s: &Source<'_>) -> Table {
     for limit in sheet.built_in.iter().filter(|limit| limit.scenario.is_some()) {
         let [_, need, has] = limit.row.cells();
         let cells =
-            [limit.row.title(), limit.row.because.clone(), limit.words.clone(), need, has, percent(limit.usage)];
-        table.row(cells.map(|text| markdown(&text)).into());
+            [&*limit.row.title(), &limit.row.because, &limit.words, &need, &has, &percent(limit.usage)].map(markdown);
+        table.row(cells.into());
     }
     table
 }

@@ -16,7 +16,14 @@ pub fn capacity(s: &Source<'_>) -> Block {
     let mut table = Table::new(&["Part", "Usual peak", "Needs", "Has", "Verdict", "Because"]);
     for row in rows.iter().take(ROWS) {
         let [usual, need, has] = row.cells();
-        let cells = [row.title(), usual, need, has, row.mark().unwrap_or("open").to_owned(), row.explanation()];
+        let cells = [
+            row.title(),
+            usual.into(),
+            need.into(),
+            has.into(),
+            row.mark().unwrap_or("open").into(),
+            row.explanation(),
+        ];
         table.row(cells.map(|text| typeset(s.system, &text)).into());
     }
     block.table(&table);

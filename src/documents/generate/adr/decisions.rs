@@ -176,7 +176,7 @@ fn of_choice(design: &Design<'_>, choice: &Choice) -> Option<Decision> {
         }
     };
     let warning = design.risks().first().filter(|_| choice.changes).map(|risk| {
-        let headline = typeset::typeset(design.system(), &risk.headline(design.system()));
+        let headline = typeset::typeset(design.system(), risk.headline(design.system()));
         format!("\n\n**This decision should change: {headline}.** {}", consequence(design.system(), risk))
     });
     Some(Decision {
@@ -248,12 +248,13 @@ fn confirmation(design: &Design<'_>, entity: &str) -> Vec<String> {
 /// The decision that the worst finding calls for, with the recommended fix as the chosen option.
 fn needed(design: &Design<'_>) -> Option<Decision> {
     let (w, risk) = (design.system(), design.risks().first()?);
-    let (fix, headline) = (risk.fix.as_ref()?, typeset::sentence(w, &risk.headline(w)));
+    let (fix, headline) = (risk.fix.as_ref()?, typeset::sentence(w, risk.headline(w)));
     let offered = Trial::new(w.written(), design.findings(), design.today).offered(risk.lead());
     let other = offered.iter().find(|other| other.text != fix.text && !other.edits.is_empty());
     let considered = |fix: &Fix| {
-        let name = capital(&typeset::task(w, fix));
-        let price = fix.says().split_once("; ").map(|(_, price)| typeset::sentence(w, price));
+        let name = capital(&typeset::task(w, risk, fix));
+        let price = risk.words_of(fix).price;
+        let price = (!price.is_empty()).then(|| typeset::sentence(w, price + fix.touches.says()));
         let tried = (!fix.edits.is_empty()).then(|| Considered::tried(design, name.clone(), &fix.edits, price.clone()));
         tried.flatten().unwrap_or_else(|| Considered::in_words(name, price))
     };

@@ -76,7 +76,7 @@ fn context(design: &Design<'_>) -> String {
     let w = design.system();
     let goals = goals(w, design.figures, design.promises());
     let goals = goals.iter().filter(|goal| matches!(goal.name, "Peak load" | "Availability" | "Latency")).take(4);
-    let goals = goals.map(|goal| decision::typeset::sentence(w, &format!("{}: {}", goal.name, goal.target)));
+    let goals = goals.map(|goal| decision::typeset::sentence(w, format!("{}: {}", goal.name, goal.target)));
     let purpose = w.head().stated().purpose().as_deref().map(decision::prose::sentence);
     purpose.into_iter().chain(goals).collect_vec().join(" ")
 }

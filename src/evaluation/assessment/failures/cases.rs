@@ -21,27 +21,44 @@ pub(crate) enum Kind {
 
 impl Kind {
     /// The failure of some parts or places; without names, of any.
-    pub fn clause(self, strikes_leader: bool, names: Option<&str>) -> String {
-        let (pattern, any) = match self {
-            Self::Machine if strikes_leader => ("the leader of {} fails", "any dataset"),
-            Self::TwoMachines if strikes_leader => ("the leader of {} and a second machine fail", "any dataset"),
-            Self::Instance => ("an instance of {} fails", "any service"),
-            Self::Machine => ("a machine of {} fails", "any dataset"),
-            Self::TwoMachines => ("two machines of {} fail", "any dataset"),
-            Self::Down => ("{} is down", "any part"),
-            Self::Hangs => ("{} hangs", "any dependency"),
-            Self::Zone | Self::Region => ("{} fails", ""),
-            Self::ZoneCut | Self::RegionCut => ("{} is cut off", ""),
+    pub fn clause(self, strikes_leader: bool, names: Option<Phrase>) -> Phrase {
+        let subject = match (self, names) {
+            (Self::Zone | Self::ZoneCut, Some(names)) => phrase!("zone {names}"),
+            (Self::Region | Self::RegionCut, Some(names)) => phrase!("region {names}"),
+            (_, Some(names)) => names,
+            (Self::Zone | Self::ZoneCut, None) => phrase!("any zone"),
+            (Self::Region | Self::RegionCut, None) => phrase!("any region"),
+            (Self::Machine | Self::TwoMachines, None) => phrase!("any dataset"),
+            (Self::Instance, None) => phrase!("any service"),
+            (Self::Down, None) => phrase!("any part"),
+            (Self::Hangs, None) => phrase!("any dependency"),
         };
-        let place = match self {
-            Self::Zone | Self::ZoneCut => "zone",
-            Self::Region | Self::RegionCut => "region",
-            _ => return pattern.replace("{}", names.unwrap_or(any)),
-        };
-        pattern.replace("{}", &names.map_or_else(|| format!("any {place}"), |names| format!("{place} {names}")))
+        match self {
+            Self::Machine if strikes_leader => phrase!("the leader of {subject} fails"),
+            Self::TwoMachines if strikes_leader => phrase!("the leader of {subject} and a second machine fail"),
+            Self::Instance => phrase!("an instance of {subject} fails"),
+            Self::Machine => phrase!("a machine of {subject} fails"),
+            Self::TwoMachines => phrase!("two machines of {subject} fail"),
+            Self::Down => phrase!("{subject} is down"),
+            Self::Hangs => phrase!("{subject} hangs"),
+            Self::Zone | Self::Region => phrase!("{subject} fails"),
+            Self::ZoneCut | Self::RegionCut => phrase!("{subject} is cut off"),
+        }
     }
 
-    fn mode(self) -> FailureMode {
+    fn slug(self) -> &'static str {
+        match self {
+            Self::Instance => "instance",
+            Self::Machine => "machine",
+            Self::TwoMachines => "two-machines",
+            Self::Down => "down",
+            Self::Hangs => "hangs",
+            Self::Zone | Self::Region => "lost",
+            Self::ZoneCut | Self::RegionCut => "cut-off",
+        }
+    }
+
+    pub fn mode(self) -> FailureMode {
         match self {
             Self::Instance | Self::Machine | Self::TwoMachines => FailureMode::NodeLoss,
             Self::Down => FailureMode::DepDown,
@@ -56,7 +73,7 @@ impl Kind {
 #[derive(Clone)]
 pub(super) struct Case {
     pub kind: Kind,
-    pub name: String,
+    pub name: Phrase,
     pub path: String,
     /// `None` for a zone or a region.
     pub part: Option<FieldRef>,
@@ -64,6 +81,12 @@ pub(super) struct Case {
     pub is_tolerated: bool,
     /// Whether a lost machine is the only leader. The loss of a follower does less harm.
     pub strikes_leader: bool,
+}
+
+impl Case {
+    pub fn id(&self) -> String {
+        format!("{}/{}", self.kind.slug(), self.path)
+    }
 }
 
 /// Whether one machine leads all of a dataset, and another one takes over when it is among the lost ones.
@@ -85,11 +108,11 @@ pub(super) fn all(w: &System<'_>) -> Vec<Case> {
     let mut is_awaited = vec![false; network.parts.len()];
     network.edges.iter().filter(|edge| edge.kind == EdgeKind::Waits).for_each(|edge| is_awaited[edge.to] = true);
     for (part, at) in network.parts.iter().enumerate().filter(|(part, at)| network.part(at) == Some(*part)) {
-        let id = at.id.map_or("", |id| id.text());
+        let id = at.name();
         let name = if at.kind != "service" && w.service(id).is_some() || at.kind == "cache" {
-            format!("{} {id}", at.kind)
+            phrase!("{} {id}", at.kind)
         } else {
-            id.to_owned()
+            Phrase::of(id)
         };
         for kind in kinds(w, at, is_awaited[part]) {
             let lost = if kind == Kind::TwoMachines { 2 } else { 1 };
@@ -117,7 +140,7 @@ pub(super) fn all(w: &System<'_>) -> Vec<Case> {
             let is_tolerated = tolerates(kind, &|f| f.reaches(place));
             all.push(Case {
                 kind,
-                name: place.id().to_owned(),
+                name: Phrase::of(Named(place.id())),
                 path,
                 part: None,
                 world: World::after(event),
@@ -130,7 +153,7 @@ pub(super) fn all(w: &System<'_>) -> Vec<Case> {
 }
 
 fn kinds(w: &System<'_>, at: &FieldRef, is_awaited: bool) -> Vec<Kind> {
-    let (id, mut all) = (at.id.map_or("", |id| id.text()), vec![Kind::Down]);
+    let (id, mut all) = (at.name(), vec![Kind::Down]);
     all.extend(is_awaited.then_some(Kind::Hangs));
     match (at.kind, w.service(id), w.dataset(id), w.queue(id)) {
         ("service", Some(s), ..) if *s.stated().role() == Some(ServiceRole::Client) => all.clear(),

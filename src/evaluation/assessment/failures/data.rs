@@ -19,33 +19,31 @@ const IN_DOUBT: &str = "no loss, but a write without a reply may have happened";
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(crate) enum Harm {
     Lost(FieldRef),
+    /// No replica of a dataset is left.
+    LostAll(FieldRef),
     Twice(FieldRef),
 }
 
 /// An effect in words, with its harm if it does any.
-type Stake = (String, Option<Harm>);
+type Stake = (Phrase, Option<Harm>);
 
-fn name(part: &FieldRef) -> &'static str {
-    part.id.map_or("", |id| id.text())
-}
-
-pub(super) fn at_stake(w: &System<'_>, world: &World, result: &Served) -> (String, Vec<Harm>) {
+pub(super) fn at_stake(w: &System<'_>, world: &World, result: &Served) -> (Phrase, Vec<Harm>) {
     let all: IndexSet<Stake> =
         stored(w, result).into_iter().chain(in_flight(w, result)).chain(queued(w, world, result)).collect();
     let is_alone = all.len() == 1;
     let (harms, others): (Vec<_>, Vec<_>) =
         all.into_iter().filter(|(text, _)| is_alone || text != IN_DOUBT).partition(|(_, harm)| harm.is_some());
     let harmed = harms.iter().filter_map(|(_, harm)| *harm).collect_vec();
-    let texts: IndexSet<String> = harms.into_iter().chain(others).map(|(text, _)| text).collect();
-    let more = (texts.len() > LISTED + 1).then(|| format!("and {} more", texts.len() - LISTED));
-    let texts: Vec<String> = texts.into_iter().take(LISTED + usize::from(more.is_none())).chain(more).collect_vec();
-    (if texts.is_empty() { "no loss".to_owned() } else { texts.join("; ") }, harmed)
+    let texts: IndexSet<Phrase> = harms.into_iter().chain(others).map(|(text, _)| text).collect();
+    let more = (texts.len() > LISTED + 1).then(|| phrase!("and {} more", texts.len() - LISTED));
+    let texts: Vec<Phrase> = texts.into_iter().take(LISTED + usize::from(more.is_none())).chain(more).collect_vec();
+    (if texts.is_empty() { phrase!("no loss") } else { texts.joined("; ") }, harmed)
 }
 
 /// The writes that datasets lose.
 fn stored(w: &System<'_>, result: &Served) -> Vec<Stake> {
     let of_dataset = |struck: &crate::evaluation::numbers::served::Struck| {
-        let d = w.dataset(name(&w.network().parts[struck.part]))?;
+        let d = w.dataset(w.network().parts[struck.part].name())?;
         let outcome = &super::users::without_leader(&d, struck).unwrap_or_else(|| struck.outcome.clone());
         let is_broker = d.queue().is_some();
         let is_split = matches!(struck.event, Event::Partition(..))
@@ -57,25 +55,25 @@ fn stored(w: &System<'_>, result: &Served) -> Vec<Stake> {
         };
         Some(match outcome.lost {
             Lost::Recent if d.is_cache() && !is_broker && struck.event == Event::Machines(1) => {
-                (format!("{} can lose its latest entries and invalidations", d.id), None)
+                (phrase!("{} can lose its latest entries and invalidations", d.id), None)
             }
             _ if d.is_cache() && !is_broker => return None,
             Lost::All if is_broker => {
                 let may_return = matches!(struck.event, Event::Places(_)) && d.medium() != "memory";
                 let unless = if may_return { DESTROYED } else { "" };
-                (format!("all messages that wait in {} are lost{unless}", d.id), Some(Harm::Lost(d.at)))
+                (phrase!("all messages that wait in {} are lost{unless}", d.id), Some(Harm::LostAll(d.at)))
             }
             Lost::Recent if is_gone && d.replication().waits_for_all_in_sync() => {
                 let harm = (*d.stated().system_of_record() != Some(false)).then_some(Harm::Lost(d.at));
-                (format!("{} can lose writes, if no other replica was in sync", d.id), harm)
+                (phrase!("{} can lose writes, if no other replica was in sync", d.id), harm)
             }
             Lost::All if d.backup_kind().value.is_some_and(|kind| kind != BackupKind::None) => {
                 let is_elsewhere = !struck.event.has_region() || d.backup_off_site().value == Some(true);
                 let condition = if is_elsewhere { "" } else { ", if that is in another region" };
-                (format!("{} has only its backup left{condition}", d.id), Some(Harm::Lost(d.at)))
+                (phrase!("{} has only its backup left{condition}", d.id), Some(Harm::LostAll(d.at)))
             }
             Lost::Recent if matches!(struck.event, Event::Machines(2..)) => {
-                (format!("{} can lose the writes that only these machines have", d.id), Some(Harm::Lost(d.at)))
+                (phrase!("{} can lose the writes that only these machines have", d.id), Some(Harm::Lost(d.at)))
             }
             Lost::All | Lost::Recent => {
                 // Without a quorum no replica takes over, so the writes come back with the place.
@@ -89,21 +87,22 @@ fn stored(w: &System<'_>, result: &Served) -> Vec<Stake> {
                     }
                     () => "",
                 };
+                let harm = if outcome.lost == Lost::All { Harm::LostAll(d.at) } else { Harm::Lost(d.at) };
                 (
-                    format!("{} loses {}{unless}", d.id, outcome.loss_in_words(&d)),
-                    (*d.stated().system_of_record() != Some(false)).then_some(Harm::Lost(d.at)),
+                    phrase!("{} loses {}{unless}", d.id, outcome.loss_in_words(&d)),
+                    (*d.stated().system_of_record() != Some(false)).then_some(harm),
                 )
             }
             _ if is_split && d.replication().scheme().value.is_some_and(Scheme::is_multi_writer) => {
                 match d.conflict_policy().value {
                     policy if policy == Some(ConflictPolicy::Lww) || !d.can_keep_versions() => {
-                        (format!("of two writes to one item of {}, the later timestamp wins", d.id), None)
+                        (phrase!("of two writes to one item of {}, the later timestamp wins", d.id), None)
                     }
-                    _ => (format!("writes to {} on both sides can conflict", d.id), None),
+                    _ => (phrase!("writes to {} on both sides can conflict", d.id), None),
                 }
             }
-            Lost::Unknown => (format!("not known for {}", d.id), None),
-            Lost::Nothing if outcome.writes == Writes::AfterFailover => (IN_DOUBT.to_owned(), None),
+            Lost::Unknown => (phrase!("not known for {}", d.id), None),
+            Lost::Nothing if outcome.writes == Writes::AfterFailover => (Phrase::from(IN_DOUBT), None),
             Lost::Nothing => (hints(&d).filter(|_| struck.event == Event::Machines(1))?, None),
         })
     };
@@ -111,16 +110,21 @@ fn stored(w: &System<'_>, result: &Served) -> Vec<Stake> {
 }
 
 /// The time for which the other nodes keep the writes that a lost one misses.
-fn hints(d: &DatasetView<'_>) -> Option<String> {
+fn hints(d: &DatasetView<'_>) -> Option<Phrase> {
     let (r, kept) = (d.replication(), d.replication().hinted_handoff_max());
     let applies = kept.stated() && r.scheme().value == Some(Scheme::LeaderlessQuorum);
     let ms = kept.value.filter(|_| applies)?.get();
-    Some(format!("no loss; after {}, hints stop and the node needs a repair", show_ms(ms)))
+    Some(phrase!("no loss; after {}, hints stop and the node needs a repair", show_ms(ms)))
 }
 
 /// Whether a queue delivers a message again that its consumer has not finished, and that consumer applies it again.
 fn repeats(q: &QueueView<'_>) -> bool {
     q.delivery().value == Some(Delivery::AtLeastOnce) && q.idempotency_mode().value == Some(IdempotencyMode::None)
+}
+
+/// Whether a message comes back whose consumer is lost.
+pub(super) fn keeps_unfinished(q: &QueueView<'_>) -> bool {
+    q.is_durable() && *q.stated().kind() != Some(QueueKind::InMemory)
 }
 
 /// The end of an effect that a deduplication which the brief does not mention would prevent.
@@ -134,21 +138,21 @@ fn in_flight(w: &System<'_>, result: &Served) -> Vec<Stake> {
     let queues_of = |service: usize| {
         let inboxes =
             network.edges.iter().filter(move |edge| edge.to == service && network.parts[edge.from].kind == "queue");
-        inboxes.filter_map(|edge| w.queue(name(&network.parts[edge.from])))
+        inboxes.filter_map(|edge| w.queue(network.parts[edge.from].name()))
     };
     let of_call = |failing: &crate::evaluation::numbers::served::FailingCall| {
         let Edge { from, to, kind, call } = network.edges[failing.edge];
-        let (call, callee, condition) = (w.call_at(call?)?, name(&network.parts[to]), result.state.conditions[to]);
+        let (call, callee, condition) = (w.call_at(call?)?, network.parts[to].name(), result.state.conditions[to]);
         if call.is_relayed() {
             return result.state.conditions[from]
                 .stop
                 .is_none()
-                .then(|| (format!("new messages for {callee} wait in the outbox"), None));
+                .then(|| (phrase!("new messages for {callee} wait in the outbox"), None));
         }
         if kind == EdgeKind::Message {
             return condition.stop.map(|_| {
                 (
-                    format!("messages from {} to {callee} are lost", name(&network.parts[from])),
+                    phrase!("messages from {} to {callee} are lost", network.parts[from].name()),
                     Some(Harm::Lost(call.at)),
                 )
             });
@@ -162,11 +166,11 @@ fn in_flight(w: &System<'_>, result: &Served) -> Vec<Stake> {
             call.client().is_some_and(|client| client.setting.writes_once) && !call.idempotency_mode().stated();
         Some(if is_repeated && !writes_once && call.idempotency_mode().value == Some(IdempotencyMode::None) {
             (
-                format!("calls to {callee} can take effect twice{}", unless_deduplicated(&call.idempotency_mode())),
+                phrase!("calls to {callee} can take effect twice{}", unless_deduplicated(&call.idempotency_mode())),
                 Some(Harm::Twice(call.at)),
             )
         } else {
-            ("a write that timed out may still take effect".to_owned(), None)
+            (phrase!("a write that timed out may still take effect"), None)
         })
     };
     let mut all: Vec<Stake> = result.failing_calls.iter().filter_map(of_call).collect_vec();
@@ -179,10 +183,10 @@ fn in_flight(w: &System<'_>, result: &Served) -> Vec<Stake> {
 /// The messages that wait for their consumers, and those that a lost instance has begun.
 fn queued(w: &System<'_>, world: &World, result: &Served) -> Vec<Stake> {
     let (network, mut all) = (w.network(), Vec::new());
-    for (backlog, q) in result.backlogs.iter().filter_map(|backlog| Some((backlog, w.queue(name(&backlog.queue))?))) {
+    for (backlog, q) in result.backlogs.iter().filter_map(|backlog| Some((backlog, w.queue(backlog.queue.name())?))) {
         all.extend(match (*q.stated().max_receives(), backlog.lasts(&q, &mut Provenance::new())) {
             _ if backlog.is_redelivered && q.delivery().value == Some(Delivery::AtMostOnce) => {
-                Some((format!("the failed messages of {} are lost", q.id), Some(Harm::Lost(q.at))))
+                Some((phrase!("the failed messages of {} are lost", q.id), Some(Harm::Lost(q.at))))
             }
             (Some(Or::A(deliveries)), _) if backlog.is_redelivered => {
                 let (fate, is_lost) = match q.stated().dlq() {
@@ -194,21 +198,21 @@ fn queued(w: &System<'_>, world: &World, result: &Served) -> Vec<Stake> {
                     .dead_letter_ms()
                     .map_or_else(String::new, |ms| format!(" (about {}, longer behind a backlog)", roughly(ms)));
                 Some((
-                    format!("a message of {} {fate} after {deliveries} deliveries{time}", q.id),
+                    phrase!("a message of {} {fate} after {deliveries} deliveries{time}", q.id),
                     is_lost.then_some(Harm::Lost(q.at)),
                 ))
             }
-            (_, Some((_, ..=0.0))) => Some((format!("{} can be full already", q.id), Some(Harm::Lost(q.at)))),
+            (_, Some((_, ..=0.0))) => Some((phrase!("{} can be full already", q.id), Some(Harm::Lost(q.at)))),
             (_, Some((field, ms))) => {
                 let load = q.arrivals().filter(|load| field.field == "bound" && load.proven > load.average);
                 let sooner =
                     load.filter(|_| backlog.share >= 1.0 && world.load == 1.0).map_or_else(String::new, |load| {
                         format!(", or {} at the peak", roughly(ms * load.average / load.proven))
                     });
-                Some((format!("no loss in {} unless it lasts {}{sooner}", q.id, roughly(ms)), None))
+                Some((phrase!("no loss in {} unless it lasts {}{sooner}", q.id, roughly(ms)), None))
             }
             (None, _) if backlog.is_redelivered => {
-                Some((format!("no loss, if {} delivers a failed message again", q.id), None))
+                Some((phrase!("no message is lost, if {} delivers a failed one again", q.id), None))
             }
             _ => None,
         });
@@ -216,17 +220,17 @@ fn queued(w: &System<'_>, world: &World, result: &Served) -> Vec<Stake> {
     for edge in network.edges.iter().filter(|edge| network.parts[edge.from].kind == "queue") {
         let is_struck = result.state.conditions[edge.to].left < 1.0 || world.down.contains(&network.parts[edge.to]);
         let Some(q) = w
-            .queue(name(&network.parts[edge.from]))
+            .queue(network.parts[edge.from].name())
             .filter(|_| is_struck && result.state.conditions[edge.from].stop.is_none())
         else {
             continue;
         };
-        if !q.is_durable() || *q.stated().kind() == Some(QueueKind::InMemory) {
-            all.push((format!("the unfinished messages of {} are lost", q.id), Some(Harm::Lost(q.at))));
+        if !keeps_unfinished(&q) {
+            all.push((phrase!("the unfinished messages of {} are lost", q.id), Some(Harm::Lost(q.at))));
         } else if repeats(&q) {
             let unless = unless_deduplicated(&q.idempotency_mode());
             all.push((
-                format!("the unfinished messages of {} can take effect twice{unless}", q.id),
+                phrase!("the unfinished messages of {} can take effect twice{unless}", q.id),
                 Some(Harm::Twice(q.at)),
             ));
         }

@@ -1,20 +1,25 @@
 //! The table of failures: what users see and what happens to the data if any part, zone or link fails.
 
+mod assumed;
 mod cases;
 pub(super) mod data;
+mod locks;
 mod main;
+mod reported;
 pub(super) mod users;
 
+use crate::text::{Joined, Phrase, phrase};
 use indexmap::{IndexMap, IndexSet};
 
-use crate::evaluation::numbers::served::{Served, World, healthy, served};
+use crate::evaluation::numbers::served::{Culprit, Served, World, healthy, served};
 use crate::evaluation::simulation::{self, evidence::evidence};
 use crate::model::system::{FieldRef, System};
 use crate::order::Order;
-use crate::text::join;
+use assumed::Assumed;
 use cases::Case;
 
 use crate::collect::CollectVec;
+pub(crate) use assumed::Assumption;
 pub(crate) use cases::Kind;
 pub(crate) use data::Harm;
 pub(crate) use main::main_rows;
@@ -22,10 +27,10 @@ pub(crate) use main::main_rows;
 /// The effect of a failure. Failures with the same one share a row.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub(crate) struct Effect {
-    pub users: String,
-    pub data: String,
+    pub users: Phrase,
+    pub data: Phrase,
     /// The limiting part with its arithmetic.
-    pub because: Option<String>,
+    pub because: Option<Phrase>,
     /// Whether requests keep failing, or data is lost.
     pub is_harmful: bool,
     /// Whether the brief promises to tolerate it.
@@ -36,8 +41,10 @@ pub(crate) struct Effect {
 
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Row {
+    /// Those of its failures: `hangs/service.billing`.
+    pub ids: Vec<String>,
     /// Its failures as clauses: "billing or search is down".
-    pub failures: Vec<String>,
+    pub failures: Vec<Phrase>,
     /// The parts and places that they strike, as paths.
     pub parts: Vec<String>,
     pub effect: Effect,
@@ -48,12 +55,17 @@ pub(crate) struct Row {
     pub pause_ms: Option<f64>,
     /// The fields that are not stated and can make it worse.
     pub waits_for: Vec<FieldRef>,
+    /// The deepest cause of the requests that keep failing.
+    pub culprit: Option<Culprit>,
+    pub assumed: Vec<Assumption>,
     /// Its failures, each with the part that it strikes unless that is a place.
     pub causes: Vec<(Kind, Option<FieldRef>)>,
     pub harms: Vec<Harm>,
     /// Whether some workload is still served, and whether messages pile up meanwhile.
     serves_some: bool,
     has_backlog: bool,
+    /// The calls that fail, and are repeated after their timeout.
+    retried: Vec<FieldRef>,
     is_unknown: bool,
 }
 
@@ -62,24 +74,53 @@ const NAMED: usize = 6;
 
 fn row(w: &System<'_>, world: &World, result: &Served, is_tolerated: bool) -> Row {
     let (seen, (data, harms)) = (users::seen(w, world, result), data::at_stake(w, world, result));
+    let by_cell = if seen.is_unknown { Assumed::default() } else { assumed::assumed(w, world, result) };
+    let assumed = [&by_cell.users[..], &by_cell.data].concat();
+    let mut good = seen.good;
+    if let Some([_, most]) = &mut good
+        && assumed.iter().any(|own| matches!(own, Assumption::EmptyCache(_)))
+    {
+        *most = 1.0;
+    }
+    let mut retried = Vec::new();
+    for failing in &result.failing_calls {
+        let call = w.network().edges[failing.edge].call.and_then(|number| w.call_at(number));
+        if let Some(call) = call
+            && call.retries()
+            && call.repeats_requests()
+            && call.stated().timeout().as_ref().and_then(crate::model::brief::Or::value).is_some()
+        {
+            retried.push(call.at);
+        }
+    }
+    let mut waits_for = seen.waits_for;
+    for own in &assumed {
+        if matches!(own, Assumption::FirstRegion(_) | Assumption::InLostZone(_)) {
+            waits_for.push(own.field());
+        }
+    }
     let effect = Effect {
-        users: seen.text,
-        data,
+        users: seen.text + &assumed::condition(w, &by_cell.users),
+        data: data + &assumed::condition(w, &by_cell.data),
         because: seen.because,
         is_harmful: seen.is_harmful || !harms.is_empty(),
         is_tolerated,
         fails_requests: seen.is_harmful,
     };
     Row {
+        ids: Vec::new(),
+        culprit: seen.culprit,
+        assumed,
         failures: Vec::new(),
         parts: Vec::new(),
         effect,
-        good: seen.good,
+        good,
         pause_ms: seen.pause_ms,
-        waits_for: seen.waits_for,
+        waits_for,
         causes: Vec::new(),
         harms,
         serves_some: result.requests.iter().any(|own| own.good > 1e-3),
+        retried,
         has_backlog: !result.backlogs.is_empty(),
         is_unknown: seen.is_unknown,
     }
@@ -110,7 +151,7 @@ fn judged(w: &System<'_>, cases: &[Case]) -> Vec<Row> {
     let threads = if w.alone || cases.len() < 100 { 1 } else { crate::parallel::PAIR };
     let mut rows = crate::parallel::map(cases.len(), threads, judge);
     for (row, _) in rows.iter_mut().zip(cases).filter(|(row, case)| !row.effect.fails_requests && collapses(w, case)) {
-        row.effect.because = Some("in a simulation, the system then stays overloaded".to_owned());
+        row.effect.because = Some(phrase!("in a simulation, the system then stays overloaded"));
         row.effect.is_harmful = true;
     }
     rows
@@ -124,15 +165,18 @@ fn collapses(w: &System<'_>, case: &Case) -> bool {
         Kind::Machine => simulation::Kind::Leader,
         _ => return false,
     };
-    evidence(w).collapses().any(|(fault, _)| fault.kind == kind && fault.part().0 == case.name)
+    evidence(w).collapses().any(|(fault, _)| fault.kind == kind && case.name == fault.part().0)
 }
 
 /// The row of the peak itself, if that fails requests or leaves a backlog.
 fn peak(w: &System<'_>) -> Option<Row> {
     let title =
-        if is_overloaded(w) { format!("{AT_PEAK} (the other rows are for a low load)") } else { AT_PEAK.to_owned() };
-    (is_overloaded(w) || !healthy(w).backlogs.is_empty())
-        .then(|| Row { failures: vec![title], ..row(w, &World::default(), healthy(w), false) })
+        if is_overloaded(w) { phrase!("{AT_PEAK} (the other rows are for a low load)") } else { Phrase::from(AT_PEAK) };
+    (is_overloaded(w) || !healthy(w).backlogs.is_empty()).then(|| Row {
+        ids: vec!["peak".to_owned()],
+        failures: vec![title],
+        ..row(w, &World::default(), healthy(w), false)
+    })
 }
 
 const AT_PEAK: &str = "the load is at its peak";
@@ -145,6 +189,8 @@ fn merged(rows: Vec<(Row, &Case)>, all: &[Case], remark: &dyn Fn(&Case) -> &'sta
         let (known, alike) = by_effect.entry(own.effect.clone()).or_insert_with(|| (own.clone(), Vec::new()));
         known.waits_for.extend(own.waits_for);
         known.harms.extend(own.harms);
+        known.assumed.extend(own.assumed);
+        known.retried.extend(own.retried);
         alike.push(case);
     }
     let mut rows: Vec<Row> = by_effect.into_values().map(|(row, alike)| named(row, &alike, all, remark)).collect_vec();
@@ -157,17 +203,19 @@ fn merged(rows: Vec<(Row, &Case)>, all: &[Case], remark: &dyn Fn(&Case) -> &'sta
 }
 
 fn named(row: Row, alike: &[&Case], all: &[Case], remark: &dyn Fn(&Case) -> &'static str) -> Row {
-    let mut by_kind: IndexMap<(Kind, bool, &str), Vec<&str>> = IndexMap::new();
+    let mut by_kind: IndexMap<(Kind, bool, &str), Vec<&Phrase>> = IndexMap::new();
     for case in alike {
         by_kind.entry((case.kind, case.strikes_leader, remark(case))).or_default().push(&case.name);
     }
-    let clause = |((kind, strikes_leader, remark), names): ((Kind, bool, &str), Vec<&str>)| {
+    let clause = |((kind, strikes_leader, remark), names): ((Kind, bool, &str), Vec<&Phrase>)| {
         let is_any = names.len() > 1 && names.len() == all.iter().filter(|case| case.kind == kind).count();
-        let others = (names.len() > NAMED).then(|| format!("any of {} others", names.len() - NAMED + 1));
-        let shown = names.into_iter().take(NAMED - usize::from(others.is_some())).chain(others.as_deref());
-        kind.clause(strikes_leader, (!is_any).then(|| join(shown, "or")).as_deref()) + remark
+        let others = (names.len() > NAMED).then(|| phrase!("any of {} others", names.len() - NAMED + 1));
+        let shown = names.into_iter().take(NAMED - usize::from(others.is_some())).chain(others.as_ref());
+        kind.clause(strikes_leader, (!is_any).then(|| Phrase::join(shown, "or"))) + remark
     };
     Row {
+        ids: alike.iter().map(|case| case.id()).collect_vec(),
+        assumed: row.assumed.iter().copied().collect::<IndexSet<_>>().into_iter().collect_vec(),
         failures: by_kind.into_iter().map(clause).collect_vec(),
         parts: alike.iter().map(|case| case.path.clone()).collect::<IndexSet<_>>().into_iter().collect_vec(),
         waits_for: row.waits_for.iter().copied().collect::<IndexSet<_>>().into_iter().collect_vec(),
@@ -178,14 +226,14 @@ fn named(row: Row, alike: &[&Case], all: &[Case], remark: &dyn Fn(&Case) -> &'st
 
 impl Row {
     /// "billing is down, or zone eu/a fails".
-    pub fn condition(&self) -> String {
-        self.failures.join(", or ")
+    pub fn condition(&self) -> Phrase {
+        self.failures.iter().joined(", or ")
     }
 
     /// The whole row in one line.
-    pub fn sentence(&self) -> String {
+    pub fn sentence(&self) -> Phrase {
         let Effect { users, data, because, .. } = &self.effect;
-        let because = because.as_ref().map_or_else(String::new, |why| format!(" ({why})"));
-        format!("If {}: {users}{because}. Data: {data}.", self.condition())
+        let because = because.as_ref().map_or_else(Phrase::new, |why| phrase!(" ({why})"));
+        phrase!("If {}: {users}{because}. Data: {data}.", self.condition())
     }
 }

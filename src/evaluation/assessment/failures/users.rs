@@ -1,29 +1,34 @@
 //! The effect of a world on the requests of users, in words.
 
+use super::locks;
 use crate::evaluation::numbers::outcome::{Event, Lost, Outcome, Writes};
 use crate::evaluation::numbers::prelude::*;
+use crate::evaluation::numbers::served::tolerance::demotion;
 use crate::evaluation::numbers::served::{
-    Backlog, Cause, FailingCall, Limit, Model, Requests, Served, Slowdown, Stop, Struck, Unit, World, healthy,
-    hot_share, instance_inputs, misdirected, misdirected_below, steering_ms, still_reads, workloads_of,
+    Backlog, Cause, Culprit, FailingCall, Lacking, Limit, Model, Requests, Served, Slowdown, Stop, Struck, Unit, World,
+    healthy, hot_share, instance_inputs, misdirected, misdirected_below, steering_ms, still_reads, workloads_of,
 };
 use crate::model::system::callees::EdgeKind;
-use crate::text::listed;
-use crate::text::number::{per_s, roughly, whole_percent};
+use crate::model::system::loss::Part;
+use crate::text::number::{per_s, roughly, significant, whole_percent};
 
 /// Smaller changes of a share are not reported.
 const NOTICEABLE: f64 = 1e-3;
 
 #[derive(Debug, Default)]
 pub(in crate::evaluation::assessment) struct Seen {
-    pub text: String,
-    pub because: Option<String>,
+    pub text: Phrase,
+    pub because: Option<Phrase>,
+    pub culprit: Option<Culprit>,
     pub is_harmful: bool,
     /// Whether the brief states too little for any result.
     pub is_unknown: bool,
     /// Whether only the keys on the lost machines are struck, whose share is not known.
     is_partial: bool,
     /// The stores that requests need, and whose replicas are not stated.
-    undescribed: Vec<&'static str>,
+    undescribed: Vec<Id>,
+    /// Those whose leader may be in the lost place.
+    unplaced: Vec<Id>,
     pub good: Option<[f64; 2]>,
     pub pause_ms: Option<f64>,
     pub waits_for: Vec<FieldRef>,
@@ -36,34 +41,23 @@ impl Seen {
     }
 }
 
-fn name(part: &FieldRef) -> &'static str {
-    part.id.map_or("", |id| id.text())
-}
-
 fn share(part: f64) -> String {
     format!("{}%", show_short(if part < 0.0995 { 100.0 * part } else { (100.0 * part).round() }))
 }
 
 pub(super) fn seen(w: &System<'_>, world: &World, result: &Served) -> Seen {
     let mut own = Seen::default();
-    // The threads of a part that hangs, and the pools of its callers, are full because of it and fail nothing more.
     let network = w.network();
-    let has_failed = |part: usize| world.names(&network.parts[part]) || result.state.conditions[part].stop.is_some();
-    let are_doomed = !result.requests.is_empty() && result.requests.iter().all(|own| is_doomed(w, result, own));
-    let is_symptom = |limit: &&Limit| {
-        limit.is_of_load() && (are_doomed || has_failed(limit.edge.map_or(limit.part, |edge| network.edges[edge].to)))
-    };
-    let limit = result.deciding().into_iter().filter(|limit| !is_symptom(limit)).max_by(|a, b| {
-        // Timeouts follow from an overload, where there is one.
-        let is_cause = |limit: &Limit| !matches!(limit.cause, Cause::Timeouts { .. });
-        is_cause(a).cmp(&is_cause(b)).then(a.lost.total_cmp(&b.lost))
-    });
+    let causes = result.causes(w, world);
+    // Beside a lost part that fails every request, another cause changes nothing that users see.
+    let are_doomed = !result.requests.is_empty() && result.requests.iter().all(|own| result.is_doomed(w, own));
+    let limit = causes.iter().find(|limit| !are_doomed || limit.lacks() == Lacking::Availability);
     let mut parts = failing(w, world, result);
     // Without a workload, a stated utilisation or placement can still show that a service fails.
     parts.extend(
         limit
             .filter(|_| result.requests.is_empty())
-            .map(|limit| format!("requests to {} fail", name(&network.parts[limit.part]))),
+            .map(|limit| phrase!("requests to {} fail", network.parts[limit.part].name())),
     );
     let keep_failing = !parts.is_empty();
     own.is_harmful = keep_failing;
@@ -72,15 +66,21 @@ pub(super) fn seen(w: &System<'_>, world: &World, result: &Served) -> Seen {
         parts.extend(later(w, world, result));
     }
     parts.extend(datasets(w, result, &mut own));
-    parts.extend(lost_locks(w, world));
+    for part in &result.state.demoted {
+        let is_needed = result.requests.is_empty() || Model::of(w).is_needed[*part];
+        own.is_harmful |= is_needed;
+        own.because = Some(demotion(w, *part));
+        parts.extend((!keep_failing).then(|| phrase!("writes to {} stop", network.parts[*part].name())));
+    }
+    parts.extend(locks::lost(w, result));
     if own.is_partial {
-        (parts, own.because) = (vec!["errors for the keys that lose their quorum".to_owned()], None);
+        (parts, own.because) = (vec![phrase!("errors for the keys that lose their quorum")], None);
     }
     if let Some(moving) = rerouted(w, world, result) {
         own.because = own.because.or_else(|| one_sided(w, result));
         // The other places are overloaded only once they get that traffic.
         match parts.first_mut().filter(|_| keep_failing && limit.is_some_and(Limit::is_of_load)) {
-            Some(lasting) => *lasting = format!("{moving}; after that, {lasting}"),
+            Some(lasting) => *lasting = phrase!("{moving}; after that, {lasting}"),
             None => parts.push(moving),
         }
     }
@@ -88,7 +88,7 @@ pub(super) fn seen(w: &System<'_>, world: &World, result: &Served) -> Seen {
         parts.extend(cache_failover(w, result));
     }
     let opening = if parts.is_empty() { "no errors: " } else { "" };
-    parts.extend(degraded(w, result).filter(|_| !own.is_harmful).map(|text| format!("{opening}{text}")));
+    parts.extend(degraded(w, result).filter(|_| !own.is_harmful).map(|text| phrase!("{opening}{text}")));
     let is_known = own.waits_for.is_empty() && !result.requests.is_empty();
     let is_placed = open_answers(w, world, result, &mut own.waits_for);
     if parts.is_empty() {
@@ -96,51 +96,60 @@ pub(super) fn seen(w: &System<'_>, world: &World, result: &Served) -> Seen {
         let is_exposed = most_misdirected(w, world, result).is_some_and(|(_, lost)| lost >= NOTICEABLE);
         let errors = if is_exposed { "errors only until traffic moves" } else { "no errors" };
         parts.push(match () {
-            () if result.requests.is_empty() => "not known without a workload".to_owned(),
-            () if !is_known || !is_placed => "not known".to_owned(),
-            () if !own.waits_for.is_empty() => format!("{errors}, if the capacity is enough"),
-            () => errors.to_owned(),
+            () if result.requests.is_empty() => phrase!("not known without a workload"),
+            () if !is_known || !is_placed => phrase!("not known"),
+            () if !own.waits_for.is_empty() => phrase!("{errors}, if the capacity is enough"),
+            () => errors.into(),
         });
+    } else if !own.is_harmful && !own.unplaced.is_empty() && own.undescribed.is_empty() {
+        parts.push(phrase!("{} may stop too, depending on where it runs", Phrase::join(&own.unplaced, "or")));
     } else if !own.is_harmful && !own.undescribed.is_empty() {
-        parts.push(format!("{} may stop, as no replicas are stated", listed(own.undescribed.clone(), 3)));
+        parts.push(phrase!(
+            "{} may stop, as the brief does not describe the replication",
+            Phrase::listed(own.undescribed.clone(), 3)
+        ));
     }
     if own.is_harmful {
-        own.waits_for.retain(|field| matches!(field.field, "placement" | "replicas"));
+        own.waits_for.retain(|field| matches!(field.field, "placement" | "replication.placement" | "replicas"));
     }
     parts.extend(delayed(w, result));
+    parts.extend(locks::orphaned(w, result));
+    if own.is_harmful {
+        own.culprit = result.culprit(w, &causes);
+    }
     own.because = own.because.or_else(|| misses(w, result));
     let worst = result.requests.iter().min_by(|a, b| a.least_good.total_cmp(&b.least_good));
     let good = worst
         .filter(|_| own.is_harmful || is_known && is_placed)
         .map(|worst| [worst.least_good, if own.is_partial { 1.0 } else { worst.good }]);
-    Seen { text: parts.join("; "), good, ..own }
+    Seen { text: parts.joined("; "), good, ..own }
 }
 
 /// The arithmetic of a limit. That of a partition holds only once all traffic has left the side that lacks a part.
-fn reason(w: &System<'_>, result: &Served, limit: &Limit) -> String {
+fn reason(w: &System<'_>, result: &Served, limit: &Limit) -> Phrase {
     match one_sided(w, result).filter(|_| limit.is_of_load()) {
-        Some(lacking) => format!("{lacking}; if all its traffic moves, {}", limit.text(w)),
+        Some(lacking) => phrase!("{lacking}; if all its traffic moves, {}", limit.text(w)),
         None => limit.text(w),
     }
 }
 
 /// The part that one side of a partition lacks. Between zones, a store that works on one side only is the rule.
-fn one_sided(w: &System<'_>, result: &Served) -> Option<String> {
+fn one_sided(w: &System<'_>, result: &Served) -> Option<Phrase> {
     let part = result.state.one_sided.filter(|_| w.stated().region().len() > 1)?;
-    let id = name(&w.network().parts[part]);
+    let id = w.network().parts[part].name();
     let struck = result.state.datasets.iter().find(|struck| struck.part == part);
     let reads = w
         .dataset(id)
         .zip(struck)
         .is_some_and(|(d, struck)| d.replication().spans_regions() && still_reads(&d, &struck.outcome));
-    Some(format!("one side cannot {} {id}", if reads { "write to" } else { "use" }))
+    Some(phrase!("one side cannot {} {id}", if reads { "write to" } else { "use" }))
 }
 
 /// The requests that keep failing, a clause for the workloads that fare alike.
-pub(in crate::evaluation::assessment) fn failing(w: &System<'_>, world: &World, result: &Served) -> Vec<String> {
+pub(in crate::evaluation::assessment) fn failing(w: &System<'_>, world: &World, result: &Served) -> Vec<Phrase> {
     let deciding = result.deciding();
     let is_peak = std::ptr::eq(result, healthy(w));
-    let mut by_effect: indexmap::IndexMap<(String, String), Vec<&str>> = indexmap::IndexMap::new();
+    let mut by_effect: indexmap::IndexMap<(Phrase, Phrase), Vec<&Name>> = indexmap::IndexMap::new();
     for own in &result.requests {
         let before = healthy(w)
             .of(&own.workload)
@@ -151,25 +160,23 @@ pub(in crate::evaluation::assessment) fn failing(w: &System<'_>, world: &World, 
         let is_needed = |call: &FailingCall| Model::of(w).needs(&own.workload, w.network().edges[call.edge].to);
         let is_chance = limits.is_empty() && !result.failing_calls.iter().any(is_needed) && own.least_good > 0.9;
         if before - own.least_good >= NOTICEABLE && !is_chance {
-            let limits = if is_doomed(w, result, own) { &[] } else { &limits[..] };
-            by_effect.entry(of_workload(w, result, own, limits)).or_default().push(name(&own.workload));
+            let limits = if result.is_doomed(w, own) { &[] } else { &limits[..] };
+            by_effect.entry(of_workload(w, result, own, limits)).or_default().push(own.workload.name());
         }
     }
-    let clause = |((amount, verb), names): ((String, String), Vec<&str>)| {
-        let of = if names.len() == result.requests.len() { String::new() } else { format!(" of {}", listed(names, 3)) };
-        format!("{amount}{of} {verb}")
+    let clause = |((amount, verb), names): ((Phrase, Phrase), Vec<&Name>)| {
+        let of = if names.len() == result.requests.len() {
+            Phrase::new()
+        } else {
+            phrase!(" of {}", Phrase::listed(names, 3))
+        };
+        phrase!("{amount}{of} {verb}")
     };
     by_effect.into_iter().map(clause).collect_vec()
 }
 
-/// Whether all requests of a workload fail for a part that is gone, whatever their threads do.
-fn is_doomed(w: &System<'_>, result: &Served, own: &Requests) -> bool {
-    let mut stopped = result.state.conditions.iter().enumerate().filter(|(_, own)| own.stop.is_some());
-    own.good < NOTICEABLE && stopped.any(|(part, _)| Model::of(w).needs(&own.workload, part))
-}
-
 /// The subject and the verb for one workload.
-fn of_workload(w: &System<'_>, result: &Served, own: &Requests, limits: &[&Limit]) -> (String, String) {
+fn of_workload(w: &System<'_>, result: &Served, own: &Requests, limits: &[&Limit]) -> (Phrase, Phrase) {
     let (least, most) = (1.0 - own.good, 1.0 - own.least_good);
     // A queue for threads grows however small the shortage is, and every request that needs the service joins it.
     let is_queue = |limit: &Limit| {
@@ -179,31 +186,31 @@ fn of_workload(w: &System<'_>, result: &Served, own: &Requests, limits: &[&Limit
     };
     let full = limits.iter().filter(|limit| most > 0.5 || is_queue(limit));
     if let Some(ms) = full.filter_map(|limit| limit.exhausted_after()).reduce(f64::min) {
-        return ("at the peak, all requests".to_owned(), format!("wait for a thread after {}", show_ms(ms)));
+        return (phrase!("at the peak, all requests"), phrase!("wait for a thread after {}", show_ms(ms)));
     }
     if limits.iter().any(|limit| is_queue(limit) && !limit.is_chance) {
-        return ("all requests".to_owned(), "wait longer and longer for a thread".to_owned());
+        return (phrase!("all requests"), phrase!("wait longer and longer for a thread"));
     }
     let amount = match (least > 0.995, most > 0.995) {
-        (true, _) => "all requests".to_owned(),
-        (false, true) => format!("{} to 100% of the requests", share(least)),
-        (false, false) if most - least > 0.01 => format!("{} to {} of the requests", share(least), share(most)),
-        (false, false) => format!("{} of the requests", share(most)),
+        (true, _) => phrase!("all requests"),
+        (false, true) => phrase!("{} to 100% of the requests", share(least)),
+        (false, false) if most - least > 0.01 => phrase!("{} to {} of the requests", share(least), share(most)),
+        (false, false) => phrase!("{} of the requests", share(most)),
     };
     let verb = match own.stalled {
         // Those that wait for a slow provider are not the ones that fail for another part.
-        _ if own.stalled_good > 0.999 => "fail".to_owned(),
-        (stalled, ms) if stalled < 0.5 * most || least < most || ms < 100.0 => "fail".to_owned(),
+        _ if own.stalled_good > 0.999 => phrase!("fail"),
+        (stalled, ms) if stalled < 0.5 * most || least < most || ms < 100.0 => phrase!("fail"),
         (_, f64::INFINITY)
             if w.calls().next().is_some()
                 && w.calls().all(|call| matches!(call.stated().timeout(), Some(Or::A(_)))) =>
         {
-            "fail".to_owned()
+            phrase!("fail")
         }
-        (_, f64::INFINITY) if is_doomed(w, result, own) => "fail".to_owned(),
-        (_, f64::INFINITY) => "wait without a timeout".to_owned(),
-        _ if lacks_backoff(w, result) => "fail".to_owned(),
-        (_, ms) => format!("fail after {}", show_ms(ms)),
+        (_, f64::INFINITY) if result.is_doomed(w, own) => phrase!("fail"),
+        (_, f64::INFINITY) => phrase!("wait without a timeout"),
+        _ if lacks_backoff(w, result) => phrase!("fail"),
+        (_, ms) => phrase!("fail after {}", show_ms(ms)),
     };
     (amount, verb)
 }
@@ -215,15 +222,15 @@ fn lacks_backoff(w: &System<'_>, result: &Served) -> bool {
         && calls.any(|call| call.retries() && call.stated().backoff().is_none())
 }
 
-/// The changes after the first moments: a breaker that opens, and a cache whose entries expire.
-fn later(w: &System<'_>, world: &World, result: &Served) -> impl Iterator<Item = String> {
+/// The changes after the first moments: a probe that times out, a breaker that opens, and a cache whose entries expire.
+fn later(w: &System<'_>, world: &World, result: &Served) -> impl Iterator<Item = Phrase> {
     let (model, network) = (Model::of(w), w.network());
     let breaker = result.failing_calls.iter().filter(|call| call.times_out).find_map(|call| {
         let edge = Some(network.edges[call.edge]).filter(|edge| model.is_needed[edge.from])?;
-        let (ms, to) = (call.opens_after.filter(|ms| ms.is_finite())?, name(&network.parts[edge.to]));
+        let (ms, to) = (call.opens_after.filter(|ms| ms.is_finite())?, network.parts[edge.to].name());
         world
             .names(&network.parts[edge.to])
-            .then(|| format!("after {}, a breaker fails calls to {to} at once", roughly(ms)))
+            .then(|| phrase!("after {}, a breaker fails calls to {to} at once", roughly(ms)))
     });
     let are_some_served = result.requests.iter().any(|own| own.good > NOTICEABLE && own.good < 1.0 - NOTICEABLE);
     let expiry = w.caches().filter(|_| are_some_served).find_map(|cache| {
@@ -231,38 +238,35 @@ fn later(w: &System<'_>, world: &World, result: &Served) -> impl Iterator<Item =
         let store = network.part(&backing.service.map(|s| s.at).or(backing.dataset.map(|d| d.at))?)?;
         let hangs = world.slow.iter().any(|(part, by)| *part == network.parts[store] && matches!(by, Slowdown::Hang));
         let is_down = (hangs || result.state.conditions[store].stop.is_some()) && model.is_needed[store];
-        is_down.then(|| format!("more fail as the entries of {} expire within {ttl}", cache.id))
+        is_down.then(|| phrase!("more fail as the entries of {} expire within {ttl}", cache.id))
     });
-    breaker.into_iter().chain(expiry)
-}
-
-/// The locks whose store is down or hangs, so that no holder can renew its lease.
-fn lost_locks<'a>(w: &'a System<'a>, world: &'a World) -> impl Iterator<Item = String> + 'a {
-    w.locks().filter_map(|lock| {
-        let store = w
-            .dataset(lock.stated().store().as_ref()?)
-            .filter(|store| world.down.contains(&store.at) || world.slow.iter().any(|(part, _)| *part == store.at))?;
-        let ttl = lock.stated().ttl().as_ref()?.value()?;
-        Some(format!("within {ttl} no client holds the lock `{}` of {}, and its work stops", lock.id, store.id))
-    })
+    let mut unready = None;
+    for limit in result.deciding().into_iter().filter(|limit| limit.exhausted_after().is_some()) {
+        let Some(s) = w.service_at(limit.part) else { continue };
+        if s.stated().readiness().as_ref().is_some_and(|probe| probe.timeout.is_some() && probe.enabled != Some(false))
+        {
+            unready = Some(phrase!("{} then fails its readiness probe, if that needs a thread too", s.id));
+        }
+    }
+    unready.into_iter().chain(breaker).chain(expiry)
 }
 
 /// The failovers and the stopped writes of the datasets that requests need.
-fn datasets(w: &System<'_>, result: &Served, own: &mut Seen) -> Vec<String> {
+fn datasets(w: &System<'_>, result: &Served, own: &mut Seen) -> Vec<Phrase> {
     let (model, parts, mut all) = (Model::of(w), &w.network().parts, Vec::new());
     let is_needed = |part: usize| {
         (0..parts.len()).any(|other| model.is_needed[other] && (other == part || model.holder(other) == Some(part)))
     };
     for struck in result.state.datasets.iter().filter(|struck| result.requests.is_empty() || is_needed(struck.part)) {
-        let (Some(d), outcome) = (w.dataset(name(&parts[struck.part])), &struck.outcome) else { continue };
+        let (Some(d), outcome) = (w.dataset(parts[struck.part].name()), &struck.outcome) else { continue };
         let shards = if d.is_broker() { "partitions" } else { "shards" };
         if let Some(outcome) = without_leader(&d, struck) {
             let (requests, resume) = (interrupted(&d, &outcome).0, outcome.writes_in_words(&d));
             own.pause(&d, &outcome);
             all.push(if *d.partitioning().stated().shards() > Some(1) {
-                format!("for the {shards} of {} whose leader is there, {requests} {resume}", d.id)
+                phrase!("for the {shards} of {} whose leader is there, {requests} {resume}", d.id)
             } else {
-                format!("if {} has a leader there, {requests} {resume}", d.id)
+                phrase!("if {} has a leader there, {requests} {resume}", d.id)
             });
             continue;
         }
@@ -273,11 +277,15 @@ fn datasets(w: &System<'_>, result: &Served, own: &mut Seen) -> Vec<String> {
                     && d.replication().scheme().value.is_some_and(Scheme::is_multi_writer)
                     && d.write_majority(&mut Provenance::new()).is_none() =>
             {
-                all.push(format!("both sides go on, with stale reads of {}", d.id));
+                all.push(phrase!("both sides go on, with stale reads of {}", d.id));
             }
             Writes::Continue => {}
             Writes::Unknown | Writes::Uncovered(_) => {
-                own.undescribed.extend((!d.replication().is_described()).then(|| d.id.text()));
+                if d.replication().is_described() {
+                    own.unplaced.extend(matches!(struck.event, Event::Places(_)).then_some(*d.id));
+                } else {
+                    own.undescribed.push(*d.id);
+                }
                 own.waits_for.extend(
                     outcome.inputs.deciding().first().map_or(Some(d.at.field("replication")), |input| Some(input.at)),
                 );
@@ -287,23 +295,20 @@ fn datasets(w: &System<'_>, result: &Served, own: &mut Seen) -> Vec<String> {
                 let is_local = d.replication().spans_regions()
                     && *d.replication().stated().quorum_scope() == Some(QuorumScope::Local);
                 own.is_partial |= matches!(struck.event, Event::Machines(_)) && (is_split || is_local);
-                all.extend((!own.is_harmful).then(|| format!("writes to {} stop", d.id)));
+                all.extend((!own.is_harmful).then(|| phrase!("writes to {} stop", d.id)));
                 own.is_harmful = true;
-                let is_unplaced =
-                    struck.event.has_region() && w.stated().region().len() > 1 && !d.replication().placement().stated();
-                own.because =
-                    Some(format!("{text}{}", if is_unplaced { ", if it runs only in that region" } else { "" }));
+                own.because = Some(text.clone());
             }
             Writes::AfterFailover | Writes::ByHand => {
                 own.is_harmful |= outcome.writes == Writes::ByHand;
                 own.pause(&d, outcome);
                 let (requests, of) = interrupted(&d, outcome);
                 let is_machine = struck.event == Event::Machines(1);
-                let words = format!("{requests} {of} {} {}", d.id, outcome.writes_in_words(&d));
+                let words = phrase!("{requests} {of} {} {}", d.id, outcome.writes_in_words(&d));
                 all.push(match led_by_one_machine(&d).filter(|_| is_machine) {
-                    Some((part, arithmetic)) => format!("up to {} of the {words} ({arithmetic})", share(part)),
+                    Some((part, arithmetic)) => phrase!("up to {} of the {words} ({arithmetic})", share(part)),
                     None if is_machine && *d.partitioning().stated().shards() > Some(1) => {
-                        format!("for the {shards} that it leads, {words}")
+                        phrase!("for the {shards} that it leads, {words}")
                     }
                     None => words,
                 });
@@ -314,27 +319,27 @@ fn datasets(w: &System<'_>, result: &Served, own: &mut Seen) -> Vec<String> {
 }
 
 /// The failover of a cache. Requests go on without it, and its misses are those of its outage.
-fn cache_failover(w: &System<'_>, result: &Served) -> Option<String> {
+fn cache_failover(w: &System<'_>, result: &Served) -> Option<Phrase> {
     let fails_over = |struck: &&Struck| struck.outcome.writes == Writes::AfterFailover;
     let struck = result.state.datasets.iter().filter(fails_over);
     let cache =
-        struck.filter_map(|struck| w.dataset(name(&w.network().parts[struck.part]))).find(DatasetView::is_cache)?;
-    Some(format!("no errors after a failover of {}; until then it is down", cache.id))
+        struck.filter_map(|struck| w.dataset(w.network().parts[struck.part].name())).find(DatasetView::is_cache)?;
+    Some(phrase!("no errors after a failover of {}; until then it is down", cache.id))
 }
 
 /// The largest share of the requests whose leader is on one machine, with its arithmetic, where shards spread the leaders.
 /// A batch has items of nearly every shard.
-fn led_by_one_machine(d: &DatasetView<'_>) -> Option<(f64, String)> {
+fn led_by_one_machine(d: &DatasetView<'_>) -> Option<(f64, Phrase)> {
     let (p, is_batched) =
         (d.partitioning().stated(), d.system().calls_to(d.id).any(|call| *call.stated().batch() > Some(1)));
     let (shards, nodes) = p.shards().zip(*p.nodes()).filter(|(shards, nodes)| *shards > 1 && *nodes > 1)?;
     let (hot, led) = (hot_share(workloads_of(d)), shards.div_ceil(nodes));
     let of_key = if hot >= 0.01 {
-        format!("{} of one key + {} x ", whole_percent(hot), whole_percent(1.0 - hot))
+        phrase!("{} of one key + {} x ", whole_percent(hot), whole_percent(1.0 - hot))
     } else {
-        String::new()
+        Phrase::new()
     };
-    (!is_batched).then(|| (hot + (1.0 - hot) * led as f64 / shards as f64, format!("{of_key}{led} / {shards} leaders")))
+    (!is_batched).then(|| (hot + (1.0 - hot) * led as f64 / shards as f64, phrase!("{of_key}{led} / {shards} leaders")))
 }
 
 /// The requests that wait for a failover, and the word between them and their dataset.
@@ -367,22 +372,22 @@ pub(super) fn without_leader(d: &DatasetView<'_>, struck: &Struck) -> Option<Out
 }
 
 /// The requests that go to a lost place until that is noticed, if some workload does better afterwards.
-fn rerouted(w: &System<'_>, world: &World, result: &Served) -> Option<String> {
+fn rerouted(w: &System<'_>, world: &World, result: &Served) -> Option<Phrase> {
     world.events.iter().any(|(event, _)| matches!(event, Event::Places(_) | Event::Partition(..))).then_some(())?;
     let failing = result.requests.iter().map(|own| 1.0 - own.least_good).reduce(f64::min).unwrap_or(0.0);
     let (entry, lost) = most_misdirected(w, world, result).filter(|(_, lost)| *lost > failing)?;
     // Each lost zone is taken to be the fullest.
-    let is_zone = world.events.iter().all(|(event, _)| !event.has_region());
+    let is_zone = world.events.iter().all(|(event, _)| !event.is_of_region());
     let bound = if is_zone && w.service_at(entry).is_some_and(|s| s.is_spread_unevenly()) { "up to " } else { "" };
     let ms = steering_ms(w, world, &mut Provenance::new());
-    let time = if ms > 0.0 { format!(" (TTL: {})", show_ms(ms)) } else { String::new() };
-    Some(format!("{bound}{} of the requests fail until traffic moves{time}", whole_percent(lost)))
+    let time = if ms > 0.0 { phrase!(" (TTL: {})", show_ms(ms)) } else { Phrase::new() };
+    Some(phrase!("{bound}{} of the requests fail until traffic moves{time}", whole_percent(lost)))
 }
 
 /// The entry with the largest share of requests that reach a lost instance, there or further down.
 fn most_misdirected(w: &System<'_>, world: &World, result: &Served) -> Option<(usize, f64)> {
     // Calls are taken to stay in their region, and to cross its zones.
-    let crosses = world.events.iter().all(|(event, _)| !event.has_region());
+    let crosses = world.events.iter().all(|(event, _)| !event.is_of_region());
     let lost = |entry: usize| {
         let at_entry = misdirected(w, world, &result.state, entry);
         let below = if crosses { misdirected_below(w, &result.state, entry) } else { 0.0 };
@@ -393,37 +398,37 @@ fn most_misdirected(w: &System<'_>, world: &World, result: &Served) -> Option<(u
 }
 
 /// The optional calls that fail.
-pub(in crate::evaluation::assessment) fn degraded(w: &System<'_>, result: &Served) -> Option<String> {
+pub(in crate::evaluation::assessment) fn degraded(w: &System<'_>, result: &Served) -> Option<Phrase> {
     let (model, network) = (Model::of(w), w.network());
     let optional =
         result.failing_calls.iter().filter(|call| model.is_optional(call.edge)).map(|call| network.edges[call.edge]);
     let missed = optional.filter(|edge| edge.kind == EdgeKind::Waits && model.is_needed[edge.from]);
-    let names: indexmap::IndexSet<&str> = missed.map(|edge| name(&network.parts[edge.to])).collect();
-    let slowest = result.requests.iter().filter(|own| own.stalled.0 > 0.0).map(|own| own.stalled.1).reduce(f64::max);
+    let names: indexmap::IndexSet<&Name> = missed.map(|edge| network.parts[edge.to].name()).collect();
+    let slowest = result.requests.iter().filter(|own| own.stalled.0 > 0.0).map(|own| own.stall_ms).reduce(f64::max);
     let is_slow = result.failing_calls.iter().any(|call| call.times_out) || slowest == Some(f64::INFINITY);
     let time = match slowest.filter(|_| is_slow) {
-        Some(f64::INFINITY) => ", but wait for it without a timeout".to_owned(),
-        Some(ms) => format!(", after up to {}", show_ms(ms)),
-        None => String::new(),
+        Some(f64::INFINITY) => phrase!(", but wait for it without a timeout"),
+        Some(ms) => phrase!(", after waiting up to {} for it", show_ms(significant(ms))),
+        None => Phrase::new(),
     };
-    (!names.is_empty()).then(|| format!("callers respond without {}{time}", listed(names, 3)))
+    (!names.is_empty()).then(|| phrase!("callers respond without {}{time}", Phrase::listed(names, 3)))
 }
 
 /// The load on the store behind a cache that answers nothing.
-fn misses(w: &System<'_>, result: &Served) -> Option<String> {
+fn misses(w: &System<'_>, result: &Served) -> Option<Phrase> {
     let network = w.network();
     let is_lost = |at: &FieldRef| network.part(at).is_some_and(|part| result.state.conditions[part].stop.is_some());
     w.caches().filter(|cache| is_lost(&cache.at)).find_map(|cache| {
         let backing = cache.backing()?;
         let store = backing.service.map(|s| s.at).or(backing.dataset.map(|d| d.at))?;
         let [now, usual] = [result, healthy(w)].map(|own| network.part(&store).map_or(0.0, |part| own.admitted[part]));
-        (now > 1.01 * usual).then(|| format!("{} gets {} instead of {}", name(&store), per_s(now), per_s(usual)))
+        (now > 1.01 * usual).then(|| phrase!("{} gets {} instead of {}", store.name(), per_s(now), per_s(usual)))
     })
 }
 
 /// The messages that are processed late.
-fn delayed(w: &System<'_>, result: &Served) -> Option<String> {
-    let queues: indexmap::IndexSet<&str> = result.backlogs.iter().map(|backlog| name(&backlog.queue)).collect();
+fn delayed(w: &System<'_>, result: &Served) -> Option<Phrase> {
+    let queues: indexmap::IndexSet<&Name> = result.backlogs.iter().map(|backlog| backlog.queue.name()).collect();
     if !queues.is_empty() {
         let is_consumer =
             |limit: &&Limit| result.backlogs.iter().any(|own| own.consumer == w.network().parts[limit.part]);
@@ -434,27 +439,28 @@ fn delayed(w: &System<'_>, result: &Served) -> Option<String> {
             .filter(is_consumer)
             .filter_map(Limit::exhausted_after)
             .reduce(f64::min);
-        let stuck = stuck.map_or_else(String::new, |ms| format!(", and after {} no worker is free", show_ms(ms)));
+        let stuck = stuck.map_or_else(Phrase::new, |ms| phrase!(", and after {} no worker is free", show_ms(ms)));
         let is_blocked = result.backlogs.iter().any(|backlog| blocks_others(w, backlog));
         let blocked = if is_blocked { "; one that is retried holds up its whole partition" } else { "" };
         let is_given_up = |backlog: &Backlog| {
-            backlog.is_redelivered && w.queue(name(&backlog.queue)).is_some_and(|q| !keeps_failing_messages(&q))
+            backlog.is_redelivered && w.queue(backlog.queue.name()).is_some_and(|q| !keeps_failing_messages(&q))
         };
         let end = if result.backlogs.iter().any(is_given_up) {
             "; those that use up their deliveries are not processed"
         } else {
             ""
         };
-        return Some(format!("messages wait in {}{stuck}{blocked}{end}", listed(queues, 3)));
+        return Some(phrase!("messages wait in {}{stuck}{blocked}{end}", Phrase::listed(queues, 3)));
     }
     let (network, conditions) = (w.network(), &result.state.conditions);
     let consumed = network.edges.iter().filter(|edge| network.parts[edge.from].kind == "queue");
-    let late: indexmap::IndexSet<&str> = consumed
+    let late: indexmap::IndexSet<&Name> = consumed
         .filter(|edge| conditions[edge.to].left < 1.0 && conditions[edge.from].stop.is_none())
-        .map(|edge| name(&network.parts[edge.from]))
+        .map(|edge| network.parts[edge.from].name())
+        .filter(|id| w.queue(id).is_some_and(|q| super::data::keeps_unfinished(&q)))
         .collect();
     let by = late.first().filter(|_| late.len() == 1).and_then(|id| takeover_delay(&w.queue(id)?)).unwrap_or_default();
-    (!late.is_empty()).then(|| format!("unfinished messages of {} are late{by}", listed(late, 3)))
+    (!late.is_empty()).then(|| phrase!("unfinished messages of {} are late{by}", Phrase::listed(late, 3)))
 }
 
 fn keeps_failing_messages(q: &QueueView<'_>) -> bool {
@@ -465,22 +471,32 @@ fn keeps_failing_messages(q: &QueueView<'_>) -> bool {
 
 /// Whether only some messages of a log fail, and nothing is stated that sets them aside.
 fn blocks_others(w: &System<'_>, backlog: &Backlog) -> bool {
-    let Some(q) = w.queue(name(&backlog.queue)).filter(QueueView::is_log) else { return false };
+    let Some(q) = w.queue(backlog.queue.name()).filter(QueueView::is_log) else { return false };
     backlog.is_redelivered && backlog.share < 1.0 - NOTICEABLE && keeps_failing_messages(&q)
 }
 
 /// The time until another consumer gets the messages of a lost one, as the end of a clause.
-fn takeover_delay(q: &QueueView<'_>) -> Option<String> {
+fn takeover_delay(q: &QueueView<'_>) -> Option<Phrase> {
     if let Some(hidden) = q.stated().visibility() {
-        return Some(format!(" by up to {hidden}"));
+        return Some(phrase!(" by up to {hidden}"));
     }
     let (timeout, setting) = q.topic()?.replication().fact(|fact| fact.consumer_timeout.as_ref())?;
-    Some(format!(" by {} or more (`{setting}`)", show_ms(timeout.ms())))
+    Some(phrase!(" by {} or more (`{setting}`)", show_ms(timeout.ms())))
 }
 
 /// Adds the fields that can make the result worse. Returns whether the instances that are left are known.
 fn open_answers(w: &System<'_>, world: &World, result: &Served, fields: &mut Vec<FieldRef>) -> bool {
     let (model, mut is_placed) = (Model::of(w), true);
+    // Only a zone places a part in a region.
+    for (event, _) in &world.events {
+        let (Event::Places(lost) | Event::Partition(lost, _)) = event else { continue };
+        for (id, region) in w.stated().region() {
+            if region.zone.is_empty() && lost.contains(&Part::Region(*id)) {
+                fields.push(FieldRef::entity("region", id).field("zone"));
+                is_placed = false;
+            }
+        }
+    }
     for (part, s) in w.services().enumerate().filter(|(part, s)| model.is_needed[*part] && s.needs_capacity()) {
         let condition = result.state.conditions[part];
         if !world.events.is_empty() && condition.stop != Some(Stop::Down) {

@@ -8,7 +8,34 @@ use crate::model::system::network::Edge;
 use crate::text::join;
 use crate::text::number::per_s;
 
-const ONLY_READS: &str = "yes: it only reads";
+/// Whether a call or a delivery may happen twice.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Repeat {
+    /// Nothing repeats it, or nothing depends on it.
+    Irrelevant,
+    OnlyReads,
+    Idempotent,
+    Keyed,
+    /// Its client library retries writes safely.
+    SafeByDefault,
+    Unsafe,
+    NotStated,
+}
+
+impl Repeat {
+    /// The answer to "safe to repeat?".
+    pub fn words(self) -> &'static str {
+        match self {
+            Self::Irrelevant => "",
+            Self::OnlyReads => "yes: it only reads",
+            Self::Idempotent => "yes, as stated",
+            Self::Keyed => "with a key",
+            Self::SafeByDefault => "yes (default)",
+            Self::Unsafe => "no",
+            Self::NotStated => NOT_STATED,
+        }
+    }
+}
 
 #[derive(Debug, Clone)]
 pub(crate) struct CallRow {
@@ -22,7 +49,7 @@ pub(crate) struct CallRow {
     pub timeout: String,
     pub attempts: String,
     pub amplification: String,
-    pub is_safe: String,
+    pub repeat: Repeat,
     /// The attempts of each layer above its callee, and its rates as in `Above`.
     pub factors: Vec<u32>,
     pub rates: [f64; 3],
@@ -187,7 +214,7 @@ fn of_call(call: &CallView<'_>, place: usize, here: &Above, is_bound: bool) -> C
     };
     let is_behind_cache =
         call.admitted().is_some_and(|load| load.trace.deciding().iter().any(|input| input.at.kind == "cache"));
-    let is_safe = is_safe(call, place, here);
+    let repeat = repeat(call, place, here);
     let falls_behind = call.caller().is_some_and(|s| {
         let mut rows = crate::evaluation::numbers::sizing::sizing(s.system()).rows.iter();
         s.only_consumes()
@@ -209,10 +236,11 @@ fn of_call(call: &CallView<'_>, place: usize, here: &Above, is_bound: bool) -> C
         timeout: timeout(call).unwrap_or_else(|| if is_waiting { NOT_STATED.to_owned() } else { String::new() }),
         attempts: attempts(call),
         amplification: amplification(call, here),
-        is_safe: is_safe.to_owned(),
+        repeat,
         factors: here.factors.clone(),
         rates: here.rates,
-        repeats_writes: (here.is_redelivered || !here.factors.is_empty()) && ![ONLY_READS, ""].contains(&is_safe),
+        repeats_writes: (here.is_redelivered || !here.factors.is_empty())
+            && !matches!(repeat, Repeat::OnlyReads | Repeat::Irrelevant),
     }
 }
 
@@ -280,15 +308,15 @@ fn amplification(call: &CallView<'_>, here: &Above) -> String {
 }
 
 /// The answer for a stated or derived way to handle duplicates; `None` if it is not known.
-fn handling(mode: &Known<IdempotencyMode>) -> Option<&'static str> {
+fn handling(mode: &Known<IdempotencyMode>) -> Option<Repeat> {
     match mode.value? {
-        IdempotencyMode::Natural => Some("yes, as stated"),
-        IdempotencyMode::Keyed => Some("with a key"),
-        IdempotencyMode::None => mode.stated().then_some("no"),
+        IdempotencyMode::Natural => Some(Repeat::Idempotent),
+        IdempotencyMode::Keyed => Some(Repeat::Keyed),
+        IdempotencyMode::None => mode.stated().then_some(Repeat::Unsafe),
     }
 }
 
-fn is_safe(call: &CallView<'_>, edge: usize, here: &Above) -> &'static str {
+fn repeat(call: &CallView<'_>, edge: usize, here: &Above) -> Repeat {
     let w = call.system();
     let to = w.network().parts[w.network().edges[edge].to];
     let has_operations = call.stated().operations().as_ref().is_some_and(|all| !all.is_empty());
@@ -301,13 +329,13 @@ fn is_safe(call: &CallView<'_>, edge: usize, here: &Above) -> &'static str {
     };
     let is_repeated = here.is_redelivered || !here.factors.is_empty() || !call.attempts().stated();
     match handling(&call.idempotency_mode()) {
-        _ if only_reads => ONLY_READS,
+        _ if only_reads => Repeat::OnlyReads,
         Some(answer) => answer,
         None if call.retries_by_time() && call.client().is_some_and(|client| client.setting.writes_once) => {
-            "yes (default)"
+            Repeat::SafeByDefault
         }
-        None if is_repeated && to.kind != "cache" && !call.is_optional() => NOT_STATED,
-        None => "",
+        None if is_repeated && to.kind != "cache" && !call.is_optional() => Repeat::NotStated,
+        None => Repeat::Irrelevant,
     }
 }
 
@@ -336,7 +364,11 @@ fn delivery(q: &QueueView<'_>, consumer: FieldRef) -> CallRow {
         factors: Vec::new(),
         rates: [0.0; 3],
         repeats_writes: false,
-        is_safe: handling(&q.idempotency_mode()).unwrap_or(if is_repeated { NOT_STATED } else { "" }).to_owned(),
+        repeat: handling(&q.idempotency_mode()).unwrap_or(if is_repeated {
+            Repeat::NotStated
+        } else {
+            Repeat::Irrelevant
+        }),
     }
 }
 
@@ -355,6 +387,6 @@ fn webhook(call: &CallView<'_>, from: FieldRef, to: FieldRef) -> CallRow {
         factors: Vec::new(),
         rates: [0.0; 3],
         repeats_writes: false,
-        is_safe: handling(&call.idempotency_mode()).unwrap_or(NOT_STATED).to_owned(),
+        repeat: handling(&call.idempotency_mode()).unwrap_or(Repeat::NotStated),
     }
 }

@@ -2,12 +2,11 @@
 
 use super::NOT_STATED;
 use crate::evaluation::numbers::prelude::*;
-use crate::text::join;
 
 #[derive(Debug)]
 pub(crate) struct Transaction {
     pub at: FieldRef,
-    pub participants: String,
+    pub participants: Phrase,
     pub protocol: String,
     pub steps: Vec<Step>,
 }
@@ -23,15 +22,15 @@ pub(crate) struct Step {
 #[derive(Debug)]
 pub(crate) struct Lock {
     pub at: FieldRef,
-    pub protects: String,
-    pub store: String,
-    pub lease: String,
-    pub fencing: String,
+    pub protects: Phrase,
+    pub store: Phrase,
+    pub lease: Phrase,
+    pub fencing: Phrase,
 }
 
 /// The name of a part that may be written with its kind.
-fn part(id: &str) -> String {
-    format!("`{}`", id.rsplit_once('.').map_or(id, |(_, name)| name))
+fn part(id: &str) -> Phrase {
+    phrase!("`{}`", id.rsplit_once('.').map_or(id, |(_, name)| name))
 }
 
 pub(crate) fn transactions(w: &System<'_>) -> Vec<Transaction> {
@@ -45,7 +44,7 @@ pub(crate) fn transactions(w: &System<'_>) -> Vec<Transaction> {
         let isolation = stated.isolation().map_or_else(String::new, |level| format!(", {}", level.in_prose()));
         Transaction {
             at: t.at,
-            participants: join(stated.participants().elements().map(|own| part(own)), "and"),
+            participants: Phrase::join(stated.participants().elements().map(|own| part(own)), "and"),
             protocol: stated.protocol().map_or(NOT_STATED, protocol_name).to_owned() + &isolation,
             steps: stated.steps().elements().filter_map(step).collect_vec(),
         }
@@ -77,34 +76,35 @@ pub(crate) fn locks(w: &System<'_>, figures: &[Figure]) -> Vec<Lock> {
         let needed = figures.iter().find(|f| (f.id, f.part, f.at) == ("D40", "needed", l.at) && !f.assumed());
         let needed = needed
             .and_then(|f| f.amount.number())
-            .map_or_else(String::new, |ms| format!(", of {} needed", show_ms(ms)));
-        let lease = [
-            Some(stated.ttl().as_ref().map_or_else(
-                || NOT_STATED.to_owned(),
-                |ttl| ttl.value().map_or("unlimited".to_owned(), ToString::to_string),
-            )),
-            stated.hold_p99().map(|held| format!("held for {held} (p99)")),
-            stated.client_margin().map(|margin| format!("margin {margin}{needed}")),
-        ];
+            .map_or_else(Phrase::new, |ms| phrase!(", of {} needed", show_ms(ms)));
+        let lease =
+            [
+                Some(stated.ttl().as_ref().map_or_else(
+                    || Phrase::from(NOT_STATED),
+                    |ttl| ttl.value().map_or(phrase!("unlimited"), Phrase::of),
+                )),
+                stated.hold_p99().map(|held| phrase!("held for {held} (p99)")),
+                stated.client_margin().map(|margin| phrase!("margin {margin}{needed}")),
+            ];
         let fencing = stated.fencing().as_ref().and_then(|fencing| {
-            let checkers = join(fencing.checked_by.elements().map(|own| part(own)), "and");
+            let checkers = Phrase::join(fencing.checked_by.elements().map(|own| part(own)), "and");
             Some(match fencing.token? {
-                FencingToken::None => "none".to_owned(),
-                FencingToken::Monotonic if checkers.is_empty() => "a token".to_owned(),
-                FencingToken::Monotonic => format!("a token, checked by {checkers}"),
+                FencingToken::None => phrase!("none"),
+                FencingToken::Monotonic if checkers.is_empty() => phrase!("a token"),
+                FencingToken::Monotonic => phrase!("a token, checked by {checkers}"),
             })
         });
         Lock {
             at: l.at,
-            protects: join(stated.protects().elements().map(|own| part(own)), "and"),
+            protects: Phrase::join(stated.protects().elements().map(|own| part(own)), "and"),
             store: stated
                 .store()
                 .as_ref()
                 .map(|store| part(store))
-                .or(stated.provider().map(LockProvider::in_prose))
+                .or(stated.provider().map(|provider| provider.in_prose().into()))
                 .unwrap_or_default(),
-            lease: lease.into_iter().flatten().collect_vec().join("; "),
-            fencing: fencing.unwrap_or_else(|| NOT_STATED.to_owned()),
+            lease: lease.into_iter().flatten().joined("; "),
+            fencing: fencing.unwrap_or_else(|| Phrase::from(NOT_STATED)),
         }
     };
     w.locks().map(row).collect_vec()

@@ -9,22 +9,21 @@ use crate::evaluation::numbers::outcome::{
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{Model, rediscovery};
 use crate::evaluation::numbers::sizing::{Row, sizing};
-use crate::evaluation::promises::{MODEL_HOLDS, Promise, Promises, State, TOLERATES};
+use crate::evaluation::promises::{Promise, Promises, State, tolerated_event};
 use crate::evaluation::rules::PromiseKind as Kind;
 use crate::model::brief::field_names::fields_in_words;
 use crate::order::Order;
 use crate::text::number::{percent, whole_percent};
-use crate::text::{capital, join};
 
-/// Longer evidence for a broken promise is left to the finding.
-const LONGEST_EVIDENCE: usize = 110;
+/// Evidence of more words for a broken promise is left to the finding.
+const LONGEST_EVIDENCE: usize = 22;
 
 #[derive(Debug)]
 pub(crate) struct Goal<'a> {
     pub name: &'static str,
-    pub target: String,
+    pub target: Phrase,
     /// It follows the state: the evidence, or the conditions of an open promise. May be empty.
-    pub reason: String,
+    pub reason: Phrase,
     /// Whether it is open for want of the capacities that the table of capacity asks for.
     pub needs_capacity: bool,
     /// Never empty. All have the same state and the same reason.
@@ -80,7 +79,7 @@ pub(crate) fn goals<'a>(w: &System<'_>, figures: &[Figure], promises: &'a Promis
         };
         match all.last_mut().filter(|last| is_alike(last, &goal)) {
             Some(last) => {
-                last.target += &format!("; {}", goal.target);
+                last.target += &phrase!("; {}", goal.target);
                 last.promises.push(promise);
             }
             None => all.push(goal),
@@ -95,62 +94,59 @@ fn is_alike(a: &Goal<'_>, b: &Goal<'_>) -> bool {
     key(a) == key(b) && a.reason == b.reason && a.promises.len() < IN_A_ROW
 }
 
-fn target(w: &System<'_>, promise: &Promise) -> String {
+fn target(w: &System<'_>, promise: &Promise) -> Phrase {
     let own = match promise.at.kind {
         "workload" => w.workload(promise.at.name()).and_then(|x| load(&x)),
         "slo" => w.slo(promise.at.name()).and_then(|slo| objective(&slo)),
-        // The sentence of an author follows the name of its dataset.
-        "dataset" if promise.kind == Kind::Invariant => {
-            promise.text.split_once(": ").map(|(_, text)| format!("\"{text}\""))
-        }
-        "invariant" => Some(format!("\"{}\"", promise.text)),
+        "failure" => w.failure(promise.at.name()).map(|failure| tolerated_event(&failure)),
+        _ if promise.kind == Kind::Invariant => Some(phrase!("\"{}\"", promise.text.without_details())),
         _ => None,
     };
-    own.unwrap_or_else(|| promise.text.strip_prefix(TOLERATES).unwrap_or(&promise.text).to_owned())
+    own.unwrap_or_else(|| promise.text.clone())
 }
 
 /// " for `checkout`", where there are several workloads.
-fn for_workload(w: &System<'_>, id: &str) -> String {
-    if w.stated().workload().len() > 1 { format!(" for `{id}`") } else { String::new() }
+fn for_workload(w: &System<'_>, id: &str) -> Phrase {
+    if w.stated().workload().len() > 1 { phrase!(" for `{id}`") } else { Phrase::new() }
 }
 
 /// "20000 requests/s of 1 kB, 80% reads; mean 15000/s".
-fn load(x: &WorkloadView<'_>) -> Option<String> {
+fn load(x: &WorkloadView<'_>) -> Option<Phrase> {
     let stated = x.stated();
-    let mut text = stated.rate_peak().as_ref()?.to_string().replacen('/', " requests/", 1);
-    text.extend(stated.req_bytes().as_ref().and_then(|size| size.p50).map(|size| format!(" of {size}")));
+    let mut text = Phrase::from(stated.rate_peak().as_ref()?.to_string().replacen('/', " requests/", 1));
+    text.extend(stated.req_bytes().as_ref().and_then(|size| size.p50).map(|size| phrase!(" of {size}")));
     text += &for_workload(x.system(), x.id);
     let reads = stated.mix().as_ref().and_then(|mix| mix.read).filter(|reads| reads.get() > 0.0 && reads.get() < 1.0);
-    text.extend(reads.map(|reads| format!(", {} reads", percent(reads.get()))));
-    text.extend(stated.rate_avg().map(|mean| format!(", mean {mean}")));
+    text.extend(reads.map(|reads| phrase!(", {} reads", percent(reads.get()))));
+    text.extend(stated.rate_avg().map(|mean| phrase!(", mean {mean}")));
     let hot = crate::evaluation::numbers::served::hot_share(std::iter::once(x.clone()));
-    text.extend((hot >= 0.01).then(|| format!(", {} for one key", percent(crate::text::number::rounded(hot, 2)))));
+    text.extend((hot >= 0.01).then(|| phrase!(", {} for one key", percent(crate::text::number::rounded(hot, 2)))));
     if let Some(Burst { ratio: Some(ratio), length: Some(length), .. }) = stated.burst() {
         text += &if *ratio > 1.0 {
-            format!(", bursts of {} times that for {length}", show_short(*ratio))
+            phrase!(", bursts of {} times that for {length}", show_short(*ratio))
         } else {
-            format!(", with peaks of {length}")
+            phrase!(", with peaks of {length}")
         };
     }
-    text.extend(stated.growth().map(|growth| format!(", growing by {} a year", percent(growth.get()))));
+    text.extend(stated.growth().map(|growth| phrase!(", growing by {} a year", percent(growth.get()))));
     if let Some(regions) = stated.client_regions().as_ref().filter(|regions| regions.0.len() > 1) {
-        let shares = regions.0.iter().map(|(region, share)| format!("{} from `{region}`", percent(share.get())));
-        text += &format!("; {}", crate::text::listed(shares, 4));
+        let shares = regions.0.iter().map(|(region, share)| phrase!("{} from `{region}`", percent(share.get())));
+        text += &phrase!("; {}", Phrase::listed(shares, 4));
     }
     Some(text)
 }
 
-fn objective(slo: &SloView<'_>) -> Option<String> {
+fn objective(slo: &SloView<'_>) -> Option<Phrase> {
     let (share, limit) = ((*slo.stated().objective())?, *slo.stated().threshold());
-    let of = slo.stated().workload().as_ref().map_or_else(String::new, |id| for_workload(slo.system(), id));
+    let of = slo.stated().workload().as_ref().map_or_else(Phrase::new, |id| for_workload(slo.system(), id));
     Some(match (slo.sli().value?, limit) {
         (Sli::Availability, _) => {
             let window = slo.window().value?;
-            format!("{share}{of}, or {} in {window}", show_ms((1.0 - share.get()) * window.get()))
+            phrase!("{share}{of}, or {} in {window}", show_ms((1.0 - share.get()) * window.get()))
         }
-        (Sli::Latency, Some(limit)) => format!("{share} of the requests{of} within {limit}"),
-        (Sli::Freshness, Some(limit)) => format!("{share} of the writes{of} are processed and visible within {limit}"),
-        (Sli::QueueAge, Some(limit)) => format!("{share} of the messages{of} wait at most {limit}"),
+        (Sli::Latency, Some(limit)) => phrase!("{share} of the requests{of} within {limit}"),
+        (Sli::Freshness, Some(limit)) => phrase!("{share} of the writes{of} are processed and visible within {limit}"),
+        (Sli::QueueAge, Some(limit)) => phrase!("{share} of the messages{of} wait at most {limit}"),
         _ => return None,
     })
 }
@@ -162,7 +158,7 @@ fn is_supply(field: &FieldRef) -> bool {
 }
 
 /// The reason for the state of a promise, and whether it needs the table of capacity.
-fn reason(w: &System<'_>, figures: &[Figure], promise: &Promise) -> (String, bool) {
+fn reason(w: &System<'_>, figures: &[Figure], promise: &Promise) -> (Phrase, bool) {
     let mut sentences = Vec::new();
     let (supplies, others): (Vec<FieldRef>, Vec<FieldRef>) =
         promise.waits_for.iter().partition(|field| is_supply(field));
@@ -172,12 +168,9 @@ fn reason(w: &System<'_>, figures: &[Figure], promise: &Promise) -> (String, boo
     others.retain(|field| field.kind != "phase" || !w.written().as_filed().has(&field.to_string()));
     match promise.state {
         State::Broken => {
-            // The steps of a counterexample belong to its risk.
-            let is_title = promise.findings.first().is_some_and(|finding| finding.rule.title == promise.evidence)
-                || promise.evidence.starts_with("client ")
-                || promise.kind == Kind::Invariant;
-            let is_short = promise.evidence.len() <= LONGEST_EVIDENCE || promise.findings.is_empty();
-            return (if is_short && !is_title { promise.evidence.clone() } else { String::new() }, false);
+            let reason = promise.evidence.without_details();
+            let is_short = reason.split(' ').count() <= LONGEST_EVIDENCE || promise.findings.is_empty();
+            return (if is_short { reason } else { Phrase::new() }, false);
         }
         State::Kept => {
             let lacks_restore = |row: &Row| row.doubt == Some(promise.at.field("backup.restore_time"));
@@ -185,14 +178,14 @@ fn reason(w: &System<'_>, figures: &[Figure], promise: &Promise) -> (String, boo
             return (kept(&promise.evidence) + if is_partial { "; a restore is not counted" } else { "" }, false);
         }
         State::Open if promise.kind == Kind::Invariant && promise.at.kind == "dataset" && !others.is_empty() => {
-            sentences.push("write its steps as a flow to check it".to_owned());
+            sentences.push(phrase!("write its steps as a flow to check it"));
         }
         State::Open if needs_capacity => {
             sentences.extend(quorums_hold(w, promise));
             sentences.extend((!others.is_empty()).then(|| not_stated(w, &others)));
         }
         State::Open if !promise.conditions.is_empty() => {
-            sentences.push(format!("it holds only if {}", join(&promise.conditions, "and")));
+            sentences.push(phrase!("it holds only if {}", Phrase::join(&promise.conditions, "and")));
         }
         State::Open if !others.is_empty() => sentences.push(not_stated(w, &others)),
         State::Open | State::NotChecked => sentences.push(promise.evidence.clone()),
@@ -212,24 +205,24 @@ fn reason(w: &System<'_>, figures: &[Figure], promise: &Promise) -> (String, boo
     }
     let mut sentences = sentences.into_iter();
     let first = sentences.next().unwrap_or_default();
-    (sentences.fold(first, |text, next| format!("{text}. {}", capital(&next))), needs_capacity)
+    (sentences.fold(first, |text, next| phrase!("{text}. {}", next.capitalised())), needs_capacity)
 }
 
-fn not_stated(w: &System<'_>, fields: &[FieldRef]) -> String {
+fn not_stated(w: &System<'_>, fields: &[FieldRef]) -> Phrase {
     // A placement can name fewer zones than there are replicas.
     let is_partial = fields.iter().any(|field| w.written().has(&field.to_string()));
     let in_full = if is_partial { " in full" } else { "" };
-    format!("it depends on {}, which the brief does not state{in_full}", fields_in_words(fields))
+    phrase!("it depends on {}, which the brief does not state{in_full}", fields_in_words(fields))
 }
 
 /// The evidence without the bounds of a model check, which the record has.
-fn kept(evidence: &str) -> String {
-    let plain: Vec<&str> = evidence.split("; ").filter(|clause| !clause.starts_with(MODEL_HOLDS)).collect_vec();
-    if plain.is_empty() { "a model check of its replication finds no violation".to_owned() } else { plain.join("; ") }
+fn kept(evidence: &Phrase) -> Phrase {
+    let plain = evidence.without_details();
+    if plain.is_empty() { "a model check of its replication finds no violation".into() } else { plain }
 }
 
 /// The words for stores that all take writes in a tolerated failure, if stated values show that and some count replicas.
-fn quorums_hold(w: &System<'_>, promise: &Promise) -> Option<String> {
+fn quorums_hold(w: &System<'_>, promise: &Promise) -> Option<Phrase> {
     let datasets: Vec<DatasetView<'_>> = w.datasets().filter(|d| !d.is_cache()).collect_vec();
     let of_dataset = |d| cases(d).iter().filter(|case| case.failure == promise.at).map(move |case| (d, &case.outcome));
     let outcomes: Vec<(&DatasetView<'_>, &Outcome)> = datasets.iter().flat_map(of_dataset).collect_vec();
@@ -250,18 +243,18 @@ fn quorums_hold(w: &System<'_>, promise: &Promise) -> Option<String> {
     // A time that is not known can be the longest.
     let longest = pauses.max_by(|a, b| a.1.unwrap_or(f64::INFINITY).total_cmp(&b.1.unwrap_or(f64::INFINITY)));
     Some(match longest {
-        None => "the quorums hold".to_owned(),
-        Some((d, None)) => format!("{} goes on after a failover", d.id),
+        None => phrase!("the quorums hold"),
+        Some((d, None)) => phrase!("{} goes on after a failover", d.id),
         Some((d, Some(ms))) => {
             let is_accepted = matches!(d.stated().rto(), Some(Or::A(rto)) if ms <= rto.get());
             let accepted = if is_accepted { ", which its RTO allows" } else { "" };
-            format!("{} goes on after a failover of {}{accepted}", d.id, pause_in_words(d, ms))
+            phrase!("{} goes on after a failover of {}{accepted}", d.id, pause_in_words(d, ms))
         }
     })
 }
 
 /// The stated facts that bear on an objective which is not calculated.
-fn about_objective(slo: &SloView<'_>, figures: &[Figure]) -> Vec<String> {
+fn about_objective(slo: &SloView<'_>, figures: &[Figure]) -> Vec<Phrase> {
     let w = slo.system();
     let (Some(x), Some(share)) =
         (slo.stated().workload().as_ref().and_then(|id| w.workload(id)), *slo.stated().objective())
@@ -275,37 +268,39 @@ fn about_objective(slo: &SloView<'_>, figures: &[Figure]) -> Vec<String> {
     let mut facts = Vec::new();
     match (slo.sli().value, *slo.stated().threshold()) {
         (Some(Sli::Availability), _) => {
-            let names: indexmap::IndexSet<&str> =
+            let names: indexmap::IndexSet<&Name> =
                 needed().map(|part| parts[model.holder(part).unwrap_or(part)].name()).collect();
             facts.extend(
-                (names.len() > 1)
-                    .then(|| format!("the outages of {} share this budget", crate::text::listed(names, 7))),
+                (names.len() > 1).then(|| phrase!("the outages of {} share this budget", Phrase::listed(names, 7))),
             );
             let manual = stores().find(|d| d.replication().is_described() && is_promoted_by_hand(d));
-            facts.extend(manual.map(|d| format!("a failover of {} waits for a person", d.id)));
+            facts.extend(manual.map(|d| phrase!("a failover of {} waits for a person", d.id)));
             let pause = |d| Some((Outcome::of(&d, &Event::Machines(1)).longest_pause(&d)?, d));
-            let longest = stores().filter_map(pause).max_by(|a, b| a.0.total_cmp(&b.0));
+            let longest = stores()
+                .filter(|d| d.replication().is_described())
+                .filter_map(pause)
+                .max_by(|a, b| a.0.total_cmp(&b.0));
             facts.extend(longest.map(|(ms, d)| {
                 let used = slo
                     .window()
                     .value
                     .map(|window| ms / ((1.0 - share.get()) * window.get()))
                     .filter(|used| used.is_finite() && search_in_words(&d).is_empty());
-                let used = used.map_or_else(String::new, |used| {
-                    format!(", or {} of that time", percent(crate::text::number::rounded(used, 2)))
+                let used = used.map_or_else(Phrase::new, |used| {
+                    phrase!(", or {} of that time", percent(crate::text::number::rounded(used, 2)))
                 });
-                format!("a failover of {} takes {}{}{used}", d.id, pause_in_words(&d, ms), search_in_words(&d))
+                phrase!("a failover of {} takes {}{}{used}", d.id, pause_in_words(&d, ms), search_in_words(&d))
             }));
         }
         (Some(Sli::Latency), Some(limit)) => {
             let providers =
                 dependencies(w, &x).into_iter().flat_map(|all| all.services).filter(|need| need.service.is_external());
-            let (allowed, shares) = (1.0 - share.get(), providers.map(|need| (need.share, need.service.id.text())));
+            let (allowed, shares) = (1.0 - share.get(), providers.map(|need| (need.share, need.service.id)));
             // Every request that calls a provider is at least as slow as that call.
             if let Some((calling, provider)) =
                 shares.filter(|(calling, _)| *calling > allowed && *calling < 1.0).max_by(|a, b| a.0.total_cmp(&b.0))
             {
-                facts.push(format!(
+                facts.push(phrase!(
                     "{} of the requests call {provider}, so it is missed if over {} of these calls exceed {limit}",
                     percent(calling),
                     whole_percent(allowed / calling)
@@ -316,18 +311,18 @@ fn about_objective(slo: &SloView<'_>, figures: &[Figure]) -> Vec<String> {
         _ => {
             let waits =
                 sizing(w).rows.iter().filter(|row| row.field == slo.at.field("threshold") && row.need.is_some());
-            facts.extend(waits.map(|row| format!("for {}, the {} is {}", row.name(), row.subject, row.cells()[1])));
+            facts.extend(waits.map(|row| phrase!("for {}, the {} is {}", row.name(), row.subject, row.cells()[1])));
         }
     }
     facts
 }
 
 /// The share of the distance between regions in a write.
-fn between_regions(d: &DatasetView<'_>, figures: &[Figure]) -> Option<String> {
+fn between_regions(d: &DatasetView<'_>, figures: &[Figure]) -> Option<Phrase> {
     let (r, trip) = (d.replication(), super::longest_round_trip(d.system())?);
     let smallest = super::replicas_by_region(d).into_values().min().filter(|_| r.spans_regions())?;
     if r.counts_in_region() && r.w().value.max(r.r().value) <= Some(smallest) {
-        return Some(format!("the local quorums of {} do not wait for the {trip} between regions", d.id));
+        return Some(phrase!("the local quorums of {} do not wait for the {trip} between regions", d.id));
     }
     let commit = figures.iter().find(|f| (f.id, f.part, f.at) == ("D12", "commit", d.at))?.amount.number()?;
     (commit > 0.2 * trip.get()).then_some(())?;
@@ -335,5 +330,5 @@ fn between_regions(d: &DatasetView<'_>, figures: &[Figure]) -> Option<String> {
     let [least, most] =
         [f64::min, f64::max].map(|end| show_ms(times.iter().copied().reduce(end).unwrap_or(commit).round()));
     let time = if least == most { most } else { format!("{least} to {most}, depending on where it starts") };
-    Some(format!("a write to {} waits for another region, and takes about {time}", d.id))
+    Some(phrase!("a write to {} waits for another region, and takes about {time}", d.id))
 }

@@ -6,7 +6,7 @@ use crate::evaluation::numbers::checks::{BuiltIn, Check, Outcome, Standing, Work
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::rules::{Counts, Judged, Listed, Method, for_variants};
 use crate::order::Order;
-use crate::text::{agree, count, listed};
+use crate::text::{agree, count};
 
 /// Each option is judged as a whole brief, so only the first ones are.
 const MOST_OPTIONS: usize = 8;
@@ -24,17 +24,17 @@ pub(crate) struct Limits {
 #[derive(Debug, Clone)]
 pub(crate) struct Limit {
     pub at: FieldRef,
-    pub name: String,
+    pub name: Phrase,
     /// The worst scenario; empty if it has no bearing.
-    pub scenario: String,
+    pub scenario: Phrase,
     /// The need and the limit.
     pub shown: [String; 2],
     /// The same behind their arithmetic.
-    pub sides: [String; 2],
+    pub sides: [Phrase; 2],
     /// `None` without a result.
     pub usage: Option<f64>,
     /// Why it is open, or where it is missed although that is allowed.
-    pub remark: String,
+    pub remark: Phrase,
     pub is_open: bool,
     /// "1.71 times the peak".
     pub threshold: String,
@@ -44,7 +44,7 @@ pub(crate) struct Limit {
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Cell {
-    pub text: String,
+    pub text: Phrase,
     pub is_exceeded: bool,
 }
 
@@ -56,7 +56,7 @@ pub(crate) struct Variant {
     pub sheet: Worksheet,
     pub errors: usize,
     /// The headlines of the errors and warnings that it causes.
-    pub new_problems: Vec<String>,
+    pub new_problems: Vec<Phrase>,
     /// Why it cannot be calculated.
     pub problem: Option<String>,
 }
@@ -67,18 +67,18 @@ impl Variant {
     }
 
     /// "with the changes, the design has no error".
-    pub fn sentence(&self) -> String {
+    pub fn sentence(&self) -> Phrase {
         let opening =
-            self.option.as_ref().map_or("with the changes".to_owned(), |name| format!("with the option \"{name}\""));
+            self.option.as_ref().map_or(phrase!("with the changes"), |name| phrase!("with the option \"{name}\""));
         if let Some(problem) = &self.problem {
-            return format!("{opening}, the brief is not valid: {problem}");
+            return phrase!("{opening}, the brief is not valid: {problem}");
         }
-        let errors = if self.errors == 0 { "no error".to_owned() } else { count(self.errors, "error") };
+        let errors = if self.errors == 0 { phrase!("no error") } else { count(self.errors, "error").into() };
         let new = match self.new_problems.len() {
-            0 => String::new(),
-            n => format!("; {} new: {}", agree(n, "this is", "these are"), listed(&self.new_problems, 3)),
+            0 => Phrase::new(),
+            n => phrase!("; {} new: {}", agree(n, "this is", "these are"), Phrase::listed(&self.new_problems, 3)),
         };
-        format!("{opening}, the design has {errors}{new}")
+        phrase!("{opening}, the design has {errors}{new}")
     }
 }
 
@@ -121,24 +121,23 @@ impl Limits {
     }
 
     /// Each row in one line, and then the verdict on each variant.
-    pub fn lines(&self) -> impl Iterator<Item = String> {
+    pub fn lines(&self) -> impl Iterator<Item = Phrase> {
         let line = |row: &Limit| {
-            let mut parts = vec![
-                format!("{} ({}): {} {}", row.name, row.at, row.usage_in_words(), row.scenario).trim_end().to_owned(),
-            ];
+            let mut parts =
+                vec![phrase!("{} ({}): {} {}", row.name, row.at, row.usage_in_words(), row.scenario).trim_end().into()];
             if row.usage.is_some() {
-                parts.push(format!("needs {}, has {}", row.sides[0], row.sides[1]));
+                parts.push(phrase!("needs {}, has {}", row.sides[0], row.sides[1]));
             }
             if !row.threshold.is_empty() {
-                parts.push(format!("reached at {}", row.threshold));
+                parts.push(phrase!("reached at {}", row.threshold));
             }
             parts.push(row.remark.clone());
             for (variant, cell) in self.variants.iter().zip(&row.in_variants).filter(|(_, cell)| !cell.text.is_empty())
             {
-                parts.push(format!("{}: {}", variant.heading(), cell.text));
+                parts.push(phrase!("{}: {}", variant.heading(), cell.text));
             }
             parts.retain(|part| !part.is_empty());
-            parts.join("; ")
+            parts.joined("; ")
         };
         self.rows.iter().map(line).chain(self.variants.iter().map(Variant::sentence))
     }
@@ -186,17 +185,17 @@ fn of_check(check: &Check, variants: &[Variant]) -> Option<Limit> {
     let optional = check.other_misses().filter(|miss| !miss.is_required).map(Outcome::usage_in_words).collect_vec();
     let remark = match &check.standing {
         Standing::Absent(_) => return None,
-        Standing::Open(why) => why.clone(),
+        Standing::Open(why) => why.into(),
         Standing::Kept | Standing::Broken => not_required(&optional),
     };
     let in_variant = |variant: &Variant| variant.sheet.check(check.at.name()).map(|after| cell(check, after));
     let worst = check.worst.as_ref();
     Some(Limit {
         at: check.at,
-        name: check.text.clone(),
-        scenario: worst.map(|worst| worst.outcome.words.clone()).unwrap_or_default(),
+        name: check.text.as_str().into(),
+        scenario: worst.map(|worst| worst.outcome.words.clone()).unwrap_or_default().into(),
         shown: worst.map(|worst| worst.outcome.shown.clone()).unwrap_or_default(),
-        sides: worst.map(Worst::sides).unwrap_or_default(),
+        sides: worst.map(Worst::sides).unwrap_or_default().map(Phrase::from),
         usage: worst.map(|worst| worst.outcome.usage),
         remark,
         is_open: matches!(check.standing, Standing::Open(_)),
@@ -205,24 +204,24 @@ fn of_check(check: &Check, variants: &[Variant]) -> Option<Limit> {
     })
 }
 
-fn not_required(misses: &[String]) -> String {
-    if misses.is_empty() { String::new() } else { format!("not required: {}", listed(misses, 3)) }
+fn not_required(misses: &[impl std::fmt::Display]) -> Phrase {
+    if misses.is_empty() { Phrase::new() } else { phrase!("not required: {}", Phrase::listed(misses, 3)) }
 }
 
 fn cell(before: &Check, after: &Check) -> Cell {
     let worst = match (&after.standing, &after.worst) {
         (Standing::Kept | Standing::Broken, Some(worst)) => worst,
         (Standing::Absent(_), _) => return Cell::default(),
-        _ => return Cell { text: "open".to_owned(), is_exceeded: false },
+        _ => return Cell { text: phrase!("open"), is_exceeded: false },
     };
     let outcome = &worst.outcome;
     let same = before.outcomes.iter().find(|own| own.scenario == outcome.scenario).or(before.outcomes.first());
     let is_elsewhere = before.worst.as_ref().is_none_or(|own| own.outcome.scenario != outcome.scenario);
     let mut text = if is_elsewhere { outcome.usage_in_words() } else { percent(outcome.usage) };
     if same.is_none_or(|same| same.limit.size != outcome.limit.size) {
-        text += &format!(": {} of {}", outcome.shown[0], outcome.shown[1]);
+        text += &phrase!(": {} of {}", outcome.shown[0], outcome.shown[1]);
     }
-    Cell { text, is_exceeded: outcome.is_exceeded() }
+    Cell { text: text.into(), is_exceeded: outcome.is_exceeded() }
 }
 
 /// `None` where the table of capacity says it all, or where the limit stays far.
@@ -236,13 +235,13 @@ fn of_built_in(sheet: &Worksheet, limit: &BuiltIn, variants: &[Variant]) -> Opti
             continue;
         };
         let [_, need, has] = after.row.cells();
-        let sides = if after.row.has == limit.row.has { String::new() } else { format!(": {need} of {has}") };
+        let sides = if after.row.has == limit.row.has { Phrase::new() } else { phrase!(": {need} of {has}") };
         highest = highest.max(after.usage);
         is_moved |= percent(after.usage) != percent(limit.usage);
-        in_variants.push(Cell { text: percent(after.usage) + &sides, is_exceeded: after.usage > 1.0 });
+        in_variants.push(Cell { text: phrase!("{}{sides}", percent(after.usage)), is_exceeded: after.usage > 1.0 });
     }
     let optional = sheet.built_in.iter().filter(|own| !own.is_required && own.usage > 1.0 && own.is_of(&limit.row));
-    let optional = optional.map(|miss| format!("{} {}", percent(miss.usage), miss.words)).collect_vec();
+    let optional = optional.map(|miss| phrase!("{} {}", percent(miss.usage), miss.words)).collect_vec();
     let is_news = limit.scenario.is_some() || is_moved;
     if optional.is_empty() && (!is_news || highest < TIGHT) {
         return None;
@@ -251,8 +250,8 @@ fn of_built_in(sheet: &Worksheet, limit: &BuiltIn, variants: &[Variant]) -> Opti
     Some(Limit {
         at: limit.row.at,
         name: limit.row.title(),
-        scenario: limit.words.clone(),
-        sides: [format!("{need} ({})", limit.row.because), has.clone()],
+        scenario: limit.words.as_str().into(),
+        sides: [phrase!("{need} ({})", limit.row.because), has.as_str().into()],
         shown: [need, has],
         usage: Some(limit.usage),
         remark: not_required(&optional),

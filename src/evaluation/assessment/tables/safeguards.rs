@@ -7,12 +7,12 @@ use crate::evaluation::rules::{Topic, Touches};
 use crate::model::brief::Edit;
 
 /// The measurement that the fix must not worsen, and the way back.
-pub(crate) fn of(w: &System<'_>, risk: &Risk) -> (String, String) {
+pub(crate) fn of(w: &System<'_>, risk: &Risk) -> (Phrase, Phrase) {
     // A target changes nothing in the running system.
     let is_target = |edits: &[Edit]| matches!(edits, [only] if matches!(split(only), Some((.., "rto" | "rpo"))));
     let fix = risk.fix.as_ref().filter(|fix| fix.touches != Touches::Promise && !is_target(&fix.edits));
     let Some(fix) = fix else { return Default::default() };
-    let unknown = || NOT_STATED.to_owned();
+    let unknown = || Phrase::from(NOT_STATED);
     let edits = fix.plain_edits(w.written());
     (guardrail(w, risk, &edits).unwrap_or_else(unknown), rollback(w, risk, &edits).unwrap_or_else(unknown))
 }
@@ -23,32 +23,33 @@ fn split(edit: &Edit) -> Option<(&str, &str, &str)> {
     Some((steps.next()?, steps.next()?, steps.next().unwrap_or_default()))
 }
 
-fn guardrail(w: &System<'_>, risk: &Risk, edits: &[Edit]) -> Option<String> {
+fn guardrail(w: &System<'_>, risk: &Risk, edits: &[Edit]) -> Option<Phrase> {
     let at = risk.lead().at.first()?;
     let (kind, id, field) = edits.first().and_then(split).unwrap_or((at.kind, at.name(), ""));
+    let name = Named(id);
     Some(match kind {
-        "call" if field == "timeout" => "timeouts of this call".to_owned(),
-        "call" if field.starts_with("idempotency") => "errors of this call".to_owned(),
-        "call" => format!("error rate of {}", w.call(id)?.caller()?.id),
-        "workload" if field == "pinned" => "load of each region".to_owned(),
-        "queue" if is_unsafe_repeat(risk.lead()) => "each message has exactly one effect".to_owned(),
-        "queue" => format!("age of the oldest message in {id}"),
-        "transaction" => "age of the oldest unfinished change".to_owned(),
-        "dataset" if risk.lead().rule.topic == Topic::Partitioning => "load of each partition".to_owned(),
-        "dataset" if field.starts_with("backup") => "age of the latest backup".to_owned(),
-        "dataset" if field.contains("read") => format!("read latency and load of {id}"),
-        "dataset" if risk.lead().at[0].sub.is_some() => format!("errors and latency of {id}"),
-        "dataset" => format!("errors and latency of writes to {id}"),
-        "cache" => format!("load of the store behind {id}"),
-        "lock" => "rejected writes of its holders".to_owned(),
-        "flow" | "invariant" => "no violation of the invariant in the data".to_owned(),
-        "move" if field == "log_retention" => "free space for the log".to_owned(),
-        "service" | "shed" => format!("errors and latency of {id}"),
+        "call" if field == "timeout" => phrase!("timeouts of this call"),
+        "call" if field.starts_with("idempotency") => phrase!("errors of this call"),
+        "call" => phrase!("error rate of {}", w.call(id)?.caller()?.id),
+        "workload" if field == "pinned" => phrase!("load of each region"),
+        "queue" if is_unsafe_repeat(risk.lead()) => phrase!("each message has exactly one effect"),
+        "queue" => phrase!("age of the oldest message in {name}"),
+        "transaction" => phrase!("age of the oldest unfinished change"),
+        "dataset" if risk.lead().rule.topic == Topic::Partitioning => phrase!("load of each partition"),
+        "dataset" if field.starts_with("backup") => phrase!("age of the latest backup"),
+        "dataset" if field.contains("read") => phrase!("read latency and load of {name}"),
+        "dataset" if risk.lead().at[0].sub.is_some() => phrase!("errors and latency of {name}"),
+        "dataset" => phrase!("errors and latency of writes to {name}"),
+        "cache" => phrase!("load of the store behind {name}"),
+        "lock" => phrase!("rejected writes of its holders"),
+        "flow" | "invariant" => phrase!("no violation of the invariant in the data"),
+        "move" if field == "log_retention" => phrase!("free space for the log"),
+        "service" | "shed" => phrase!("errors and latency of {name}"),
         _ => return None,
     })
 }
 
-fn rollback(w: &System<'_>, risk: &Risk, edits: &[Edit]) -> Option<String> {
+fn rollback(w: &System<'_>, risk: &Risk, edits: &[Edit]) -> Option<Phrase> {
     let (kind, _, field) = edits.first().and_then(split).unwrap_or((risk.lead().at.first()?.kind, "", ""));
     let old = |edit: &Edit| {
         let old = w.written().get(edit.path())?;
@@ -61,17 +62,17 @@ fn rollback(w: &System<'_>, risk: &Risk, edits: &[Edit]) -> Option<String> {
         number.or_else(|| old.as_str().filter(|text| text.starts_with(char::is_numeric)).map(str::to_owned))
     };
     Some(match edits {
-        _ if kind == "transaction" => "drain the outbox, then revert the code".to_owned(),
+        _ if kind == "transaction" => phrase!("drain the outbox, then revert the code"),
         _ if field.starts_with("idempotency") || matches!(kind, "flow" | "invariant" | "lock") => {
-            "revert the code".to_owned()
+            phrase!("revert the code")
         }
         _ if kind == "phase" || edits.iter().any(|edit| moves_data(w, edit)) => return None,
         [] => return None,
         _ if edits.iter().any(|edit| adds_replicas(w, edit)) => {
-            "restore the present settings, then remove the new replicas".to_owned()
+            phrase!("restore the present settings, then remove the new replicas")
         }
-        [only] if old(only).is_some() => format!("restore {}", old(only)?),
-        _ => "restore the present settings".to_owned(),
+        [only] if old(only).is_some() => phrase!("restore {}", old(only)?),
+        _ => phrase!("restore the present settings"),
     })
 }
 

@@ -4,16 +4,16 @@ use super::{NOT_STATED, replicas_by_region};
 use crate::evaluation::numbers::outcome::{Event, Lost, Outcome, Writes};
 use crate::evaluation::numbers::prelude::*;
 use crate::model::brief::catalogue::{Ability, Kind};
-use crate::text::{count, join};
+use crate::text::count;
 
 #[derive(Debug)]
 pub(crate) struct Store {
     pub at: FieldRef,
-    pub runs_as: String,
-    pub write_waits_for: String,
-    pub machine_loss: String,
+    pub runs_as: Phrase,
+    pub write_waits_for: Phrase,
+    pub machine_loss: Phrase,
     /// Empty if none is stated.
-    pub backup: String,
+    pub backup: Phrase,
     /// Whether the brief or its product says how it is replicated.
     pub is_described: bool,
     pub is_sharded: bool,
@@ -24,9 +24,9 @@ pub(crate) fn stores(w: &System<'_>) -> Vec<Store> {
     let caches = w.caches().filter(|cache| w.dataset(cache.id).is_none()).map(|cache| Store {
         at: cache.at,
         runs_as: as_cache(&cache),
-        write_waits_for: String::new(),
-        machine_loss: String::new(),
-        backup: String::new(),
+        write_waits_for: Phrase::new(),
+        machine_loss: Phrase::new(),
+        backup: Phrase::new(),
         is_described: false,
         is_sharded: false,
     });
@@ -36,11 +36,11 @@ pub(crate) fn stores(w: &System<'_>) -> Vec<Store> {
 fn store(d: &DatasetView<'_>) -> Store {
     let is_described = d.replication().is_described();
     // A cache promises nothing about its writes.
-    let unknown = || if d.is_cache() { String::new() } else { NOT_STATED.to_owned() };
+    let unknown = || if d.is_cache() { Phrase::new() } else { Phrase::from(NOT_STATED) };
     Store {
         at: d.at,
         runs_as: runs_as(d),
-        write_waits_for: write_waits_for(d).filter(|_| is_described).unwrap_or_else(unknown),
+        write_waits_for: write_waits_for(d).filter(|_| is_described).or_else(|| write_level(d)).unwrap_or_else(unknown),
         machine_loss: machine_loss(d).filter(|_| is_described).unwrap_or_else(unknown),
         backup: backup(d).unwrap_or_default(),
         is_described,
@@ -48,59 +48,59 @@ fn store(d: &DatasetView<'_>) -> Store {
     }
 }
 
-fn as_cache(cache: &CacheView<'_>) -> String {
-    let mut parts = vec!["a cache".to_owned()];
-    parts.extend(cache.stated().hit_ratio().map(|hits| format!("{} hits", crate::text::number::percent(hits.get()))));
-    parts.extend(cache.stated().ttl().as_ref().and_then(Or::value).map(|ttl| format!("TTL {ttl}")));
+fn as_cache(cache: &CacheView<'_>) -> Phrase {
+    let mut parts = vec![phrase!("a cache")];
+    parts.extend(cache.stated().hit_ratio().map(|hits| phrase!("{} hits", crate::text::number::percent(hits.get()))));
+    parts.extend(cache.stated().ttl().as_ref().and_then(Or::value).map(|ttl| phrase!("TTL {ttl}")));
     if *cache.stated().invalidation() == Some(CacheInvalidation::Versioned) {
-        parts.push("versions checked on each read".to_owned());
+        parts.push(phrase!("versions checked on each read"));
     }
     if matches!(cache.stated().stampede_guard(), Some(StampedeGuard::SingleFlight | StampedeGuard::Lease)) {
-        parts.push("misses coalesced".to_owned());
+        parts.push(phrase!("misses coalesced"));
     }
-    parts.join(", ")
+    parts.joined(", ")
 }
 
-fn runs_as(d: &DatasetView<'_>) -> String {
+fn runs_as(d: &DatasetView<'_>) -> Phrase {
     let (stated, r) = (d.stated(), d.replication());
     let product = stated.product().filter(|product| *product != StoreProduct::Other);
     let engine = stated.engine().filter(|engine| !d.product_title().contains(engine.title()));
-    let engine = engine.map_or_else(String::new, |engine| format!("{} on ", engine.title()));
-    let mut replication: Vec<String> =
-        product.iter().map(|product| format!("{engine}{}", product.title())).collect_vec();
+    let engine = engine.map_or_else(Phrase::new, |engine| phrase!("{} on ", engine.title()));
+    let mut replication: Vec<Phrase> =
+        product.iter().map(|product| phrase!("{engine}{}", product.title())).collect_vec();
     replication.extend(replicas(d));
     if r.is_described() {
         let has_scheme = r.scheme().origin == Origin::Stated && !d.is_opaque() && r.n().value > Some(1);
-        let each = |name: String| {
+        let each = |name: Phrase| {
             if name == "one leader" && *d.partitioning().stated().shards() > Some(1) {
                 name + " for each shard"
             } else {
                 name
             }
         };
-        replication.extend(r.scheme().value.filter(|_| has_scheme).map(scheme_name).map(each));
+        replication.extend(r.scheme().value.filter(|_| has_scheme).map(scheme_name).map(Phrase::from).map(each));
         replication.extend(
             d.settings()
                 .iter()
                 .filter(|words| !d.product_title().ends_with(*words))
-                .map(|words| if words.contains('=') { format!("`{words}`") } else { words.clone() }),
+                .map(|words| if words.contains('=') { phrase!("`{words}`") } else { words.as_str().into() }),
         );
-        replication.extend(reads(d).map(str::to_owned));
+        replication.extend(reads(d).map(Phrase::from));
     }
     let item = stated
         .item_bytes()
         .as_ref()
         .and_then(|size| size.p50)
-        .map_or_else(String::new, |size| format!(" in items of {size}"));
+        .map_or_else(Phrase::new, |size| phrase!(" in items of {size}"));
     let parts = [
-        Some(replication.join(", ")).filter(|text| !text.is_empty()),
+        Some(replication.joined(", ")).filter(|text| !text.is_empty()),
         shards(d),
-        stated.size().map(|size| format!("{size}{item}")),
-        stated.retention().as_ref().and_then(Or::value).map(|kept| format!("keeps {kept}")),
+        stated.size().map(|size| phrase!("{size}{item}")),
+        stated.retention().as_ref().and_then(Or::value).map(|kept| phrase!("keeps {kept}")),
         d.system().cache(d.id).map(|cache| as_cache(&cache)),
     ];
-    let parts: Vec<String> = parts.into_iter().flatten().collect_vec();
-    if parts.is_empty() { NOT_STATED.to_owned() } else { parts.join("; ") }
+    let parts: Vec<Phrase> = parts.into_iter().flatten().collect_vec();
+    if parts.is_empty() { Phrase::from(NOT_STATED) } else { parts.joined("; ") }
 }
 
 fn scheme_name(scheme: Scheme) -> String {
@@ -114,11 +114,11 @@ fn scheme_name(scheme: Scheme) -> String {
 }
 
 /// "3 replicas in east and 3 in west", "3 replicas in 2 zones".
-fn replicas(d: &DatasetView<'_>) -> Option<String> {
+fn replicas(d: &DatasetView<'_>) -> Option<Phrase> {
     let r = d.replication();
     let regions = replicas_by_region(d);
     if d.is_opaque() && !r.n().stated() {
-        return (regions.len() > 1).then(|| format!("in {}", join(regions.keys(), "and")));
+        return (regions.len() > 1).then(|| phrase!("in {}", Phrase::join(regions.keys().map(Named), "and")));
     }
     let n = r.n().value.filter(|_| r.n().stated())?;
     // A search engine does not count its primary among the replicas.
@@ -126,21 +126,24 @@ fn replicas(d: &DatasetView<'_>) -> Option<String> {
         if d.stated().product().is_some_and(|product| product.kind() == Kind::Search) { "copy" } else { "replica" };
     let witnesses = r.stated().witnesses().filter(|witnesses| *witnesses > 0);
     let all = witnesses.map_or_else(
-        || if n == 1 { "a single copy".to_owned() } else { count(n, noun) },
-        |witnesses| format!("{n} voters, {witnesses} without data,"),
+        || if n == 1 { phrase!("a single copy") } else { count(n, noun).into() },
+        |witnesses| phrase!("{n} voters, {witnesses} without data,"),
     );
     if regions.len() > 1 {
-        return Some(format!("{all} ({})", join(regions.iter().map(|(region, n)| format!("{n} in {region}")), "and")));
+        return Some(phrase!(
+            "{all} ({})",
+            Phrase::join(regions.iter().map(|(region, n)| phrase!("{n} in {}", Named(region))), "and")
+        ));
     }
     let zones =
         r.zones(&mut Provenance::new()).and_then(Result::ok).filter(|_| !regions.is_empty()).unwrap_or_default();
     let zones: indexmap::IndexSet<Id> = zones.into_iter().collect();
     Some(match zones.len() {
-        0 => all.trim_end_matches(',').to_owned(),
-        1 => format!("{all} in {}", zones[0]),
+        0 => all.trim_end_matches(',').into(),
+        1 => phrase!("{all} in {}", zones[0]),
         // The cluster as a whole can be in more zones.
-        several if *d.partitioning().stated().nodes() > Some(n) => format!("{all} of each item in {several} zones"),
-        several => format!("{all} in {several} zones"),
+        several if *d.partitioning().stated().nodes() > Some(n) => phrase!("{all} of each item in {several} zones"),
+        several => phrase!("{all} in {several} zones"),
     })
 }
 
@@ -162,80 +165,86 @@ fn reads(d: &DatasetView<'_>) -> Option<&'static str> {
 }
 
 /// "24 partitions by `tenant_id` on 3 nodes".
-fn shards(d: &DatasetView<'_>) -> Option<String> {
+fn shards(d: &DatasetView<'_>) -> Option<Phrase> {
     let p = d.partitioning().stated();
     let noun = if d.stated().product().is_some_and(StoreProduct::carries_messages) { "partition" } else { "shard" };
     let key = p
         .shard_key()
         .as_ref()
         .filter(|columns| !columns.is_empty())
-        .map(|columns| format!(" by `{}`", columns.join(", ")));
+        .map(|columns| phrase!(" by `{}`", columns.joined(", ")));
     let split = match (p.shards().filter(|shards| *shards > 1), key) {
-        (Some(shards), key) => Some(count(shards, noun) + &key.unwrap_or_default()),
-        (None, key) => key.filter(|_| p.shards().is_none()).map(|key| format!("split{key}")),
+        (Some(shards), key) => Some(phrase!("{}{}", count(shards, noun), key.unwrap_or_default())),
+        (None, key) => key.filter(|_| p.shards().is_none()).map(|key| phrase!("split{key}")),
     };
-    match (split, p.nodes().map(|nodes| count(nodes, "node"))) {
-        (Some(split), Some(nodes)) => Some(format!("{split} on {nodes}")),
+    match (split, p.nodes().map(|nodes| Phrase::from(count(nodes, "node")))) {
+        (Some(split), Some(nodes)) => Some(phrase!("{split} on {nodes}")),
         (split, nodes) => split.or(nodes),
     }
 }
 
-fn write_waits_for(d: &DatasetView<'_>) -> Option<String> {
+/// Without the number of replicas, only the name of the level is known.
+fn write_level(d: &DatasetView<'_>) -> Option<Phrase> {
+    let level = d.replication().stated().quorum().as_ref()?.writes.as_ref()?;
+    Some(phrase!("the level `{level}`"))
+}
+
+fn write_waits_for(d: &DatasetView<'_>) -> Option<Phrase> {
     let r = d.replication();
     let (scheme, n) = (r.scheme().value?, r.n().value.filter(|_| r.n().stated()));
     if d.is_opaque() {
         let places = [(Ability::WritesInRegions, "several regions"), (Ability::WritesInZones, "several zones")];
-        return places.iter().find(|(ability, _)| r.can(*ability)).map(|(_, places)| (*places).to_owned());
+        return places.iter().find(|(ability, _)| r.can(*ability)).map(|(_, places)| Phrase::from(*places));
     }
     if n == Some(1) || scheme == Scheme::None {
-        return Some(if d.medium() == "memory" { "its memory" } else { "its only replica" }.to_owned());
+        return Some(if d.medium() == "memory" { "its memory" } else { "its only replica" }.into());
     }
     let w = r.w().value?;
     Some(match (scheme, n) {
-        (Scheme::SingleLeaderAsync, _) => "the leader only".to_owned(),
+        (Scheme::SingleLeaderAsync, _) => phrase!("the leader only"),
         (Scheme::SingleLeaderSyncall, _) if r.in_sync_set().value == Some(InSyncSet::Dynamic) => match r.acks().value {
-            Some(Or::A(acks)) => count(acks, "replica"),
-            _ => format!("all in-sync replicas, at least {}", r.in_sync_min().value?),
+            Some(Or::A(acks)) => count(acks, "replica").into(),
+            _ => phrase!("all in-sync replicas, at least {}", r.in_sync_min().value?),
         },
-        (Scheme::SingleLeaderSyncall | Scheme::Chain, None) => "all replicas".to_owned(),
-        (Scheme::SingleLeaderSemisync, None) => format!("the leader and {}", count(w - 1, "replica")),
-        (Scheme::MultiLeaderLww | Scheme::MultiLeaderVc | Scheme::Crdt, _) => "the replica that takes it".to_owned(),
+        (Scheme::SingleLeaderSyncall | Scheme::Chain, None) => phrase!("all replicas"),
+        (Scheme::SingleLeaderSemisync, None) => phrase!("the leader and {}", count(w - 1, "replica")),
+        (Scheme::MultiLeaderLww | Scheme::MultiLeaderVc | Scheme::Crdt, _) => phrase!("the replica that takes it"),
         (Scheme::LeaderlessQuorum, Some(_)) if r.stated().quorum().is_none() && r.w().stated() => {
             match d.counted_copies().value {
-                Some(near) if r.counts_in_region() && w <= near => format!("{w} of {near} replicas in its region"),
-                _ => format!("{w} of {} replicas", n?),
+                Some(near) if r.counts_in_region() && w <= near => phrase!("{w} of {near} replicas in its region"),
+                _ => phrase!("{w} of {} replicas", n?),
             }
         }
-        (_, None) if scheme.is_consensus() => "a majority".to_owned(),
+        (_, None) if scheme.is_consensus() => phrase!("a majority"),
         (_, Some(n)) if scheme.is_consensus() => {
             let votes = r.election_quorum().value?;
             let overlap = (w + votes) as i64 - n as i64;
             if w == 1 {
-                return Some("the leader only".to_owned());
+                return Some(phrase!("the leader only"));
             }
-            format!("{w} of {n}; overlap with an election: {w} + {votes} - {n} = {overlap}")
+            phrase!("{w} of {n}; overlap with an election: {w} + {votes} - {n} = {overlap}")
         }
         (Scheme::SingleLeaderSemisync | Scheme::SingleLeaderSyncall | Scheme::Chain, Some(n)) => {
-            format!("{w} of {n} replicas")
+            phrase!("{w} of {n} replicas")
         }
         _ => return None,
     })
 }
 
-fn machine_loss(d: &DatasetView<'_>) -> Option<String> {
+fn machine_loss(d: &DatasetView<'_>) -> Option<Phrase> {
     let outcome = Outcome::of(d, &Event::Machines(1));
     let words = outcome.writes_in_words(d);
     let text = match &outcome.writes {
         Writes::Unknown | Writes::Uncovered(_) => return None,
         _ if !outcome.inputs.is_proven() && outcome.writes != Writes::AfterFailover => return None,
-        Writes::Stop { .. } if outcome.lost == Lost::All => return Some("no replica takes over".to_owned()),
-        Writes::Stop { .. } => return Some("writes stop".to_owned()),
-        Writes::ByHand => return Some(format!("writes {words}")),
+        Writes::Stop { .. } if outcome.lost == Lost::All => return Some(phrase!("no replica takes over")),
+        Writes::Stop { .. } => return Some(phrase!("writes stop")),
+        Writes::ByHand => return Some(phrase!("writes {words}")),
         Writes::AfterFailover if outcome.inputs.is_proven() || d.replication().failover_mode().stated() => {
-            format!("writes {words}")
+            phrase!("writes {words}")
         }
         Writes::AfterFailover => return None,
-        Writes::Continue => "writes continue".to_owned(),
+        Writes::Continue => phrase!("writes continue"),
     };
     Some(text + &tolerance(d).unwrap_or_default())
 }
@@ -250,22 +259,22 @@ fn tolerance(d: &DatasetView<'_>) -> Option<String> {
     Some(format!("; {} - {needed} = {} may be down", quorums.count, count(spare, "replica")))
 }
 
-fn backup(d: &DatasetView<'_>) -> Option<String> {
+fn backup(d: &DatasetView<'_>) -> Option<Phrase> {
     let backup = d.stated().backup().as_ref()?;
     let kind = match backup.kind {
-        Some(BackupKind::None) => return Some("none".to_owned()),
+        Some(BackupKind::None) => return Some(phrase!("none")),
         Some(BackupKind::Snapshot) => "snapshot",
         Some(BackupKind::Incremental) => "incremental",
         Some(BackupKind::Pitr) => "point-in-time recovery",
         None => "taken",
     };
-    let mut text = kind.to_owned();
-    text.extend(backup.interval.map(|interval| format!(" every {interval}")));
-    text.extend(backup.restore_time.map(|time| format!("; a restore takes {time}")));
+    let mut text = Phrase::from(kind);
+    text.extend(backup.interval.map(|interval| phrase!(" every {interval}")));
+    text.extend(backup.restore_time.map(|time| phrase!("; a restore takes {time}")));
     text += &match backup.restore_tested {
-        Some(Or::A(date)) => format!("; restore tested on {date}"),
-        Some(Or::B(is_tested)) => format!("; restore {}", if is_tested { "tested" } else { "not tested" }),
-        None => String::new(),
+        Some(Or::A(date)) => phrase!("; restore tested on {date}"),
+        Some(Or::B(is_tested)) => phrase!("; restore {}", if is_tested { "tested" } else { "not tested" }),
+        None => Phrase::new(),
     };
     Some(text)
 }

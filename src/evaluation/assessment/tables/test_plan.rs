@@ -21,15 +21,15 @@ const HOUR_MS: f64 = 3_600_000.0;
 
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Test {
-    pub action: String,
-    pub passes_if: String,
+    pub action: Phrase,
+    pub passes_if: Phrase,
     /// May be empty.
-    pub alert: String,
+    pub alert: Phrase,
     /// The failure that it injects.
     mode: FailureMode,
 }
 
-fn test(mode: FailureMode, action: String, passes_if: impl Into<String>, alert: impl Into<String>) -> Test {
+fn test(mode: FailureMode, action: Phrase, passes_if: impl Into<Phrase>, alert: impl Into<Phrase>) -> Test {
     Test { action, passes_if: passes_if.into(), alert: alert.into(), mode }
 }
 
@@ -47,7 +47,7 @@ pub(crate) fn suggested(w: &System<'_>, risks: &[Risk], failures: &[Row]) -> Vec
     // Any failure of requests shows in the burn rate, so this alert goes to the first such test without its own.
     let mut without = all.iter_mut().filter(|test| test.alert.is_empty() && test.mode != FailureMode::MsgDup);
     if let Some((test, alert)) = without.next().zip(burn_alert(w)) {
-        test.alert = alert;
+        test.alert = alert.into();
     }
     all
 }
@@ -66,16 +66,30 @@ fn burn_alert(w: &System<'_>) -> Option<String> {
     Some(format!("errors above {} for 1h (2% of the budget)", percent(rate)))
 }
 
-fn threshold(w: &System<'_>, kinds: &[Sli]) -> Option<(Fraction, Span)> {
-    let mut objectives = w.slos().filter(|slo| slo.sli().value.is_some_and(|sli| kinds.contains(&sli)));
+fn latency_objective(w: &System<'_>) -> Option<(Fraction, Span)> {
+    let mut objectives = w.slos().filter(|slo| slo.sli().value == Some(Sli::Latency));
     objectives.find_map(|slo| slo.stated().objective().zip(*slo.stated().threshold()))
 }
 
+/// The strictest limit on the age of the messages of a queue, by the objectives of the workloads that send them.
+fn age_limit(q: &QueueView<'_>) -> Option<Span> {
+    let w = q.system();
+    let part = w.network().part(&q.at)?;
+    let mut limits = Vec::new();
+    for slo in w.slos().filter(|slo| matches!(slo.sli().value, Some(Sli::Freshness | Sli::QueueAge))) {
+        let workload = slo.stated().workload().as_ref().and_then(|id| w.workload(id));
+        if workload.is_none_or(|x| Model::of(w).reaches(&x.at, part)) {
+            limits.extend(*slo.stated().threshold());
+        }
+    }
+    limits.into_iter().min_by(|a, b| a.get().total_cmp(&b.get()))
+}
+
 fn latency_holds(w: &System<'_>) -> String {
-    if w.stated().workload().len() > 1 && threshold(w, &[Sli::Latency]).is_some() {
+    if w.stated().workload().len() > 1 && latency_objective(w).is_some() {
         return "the latency objectives hold".to_owned();
     }
-    threshold(w, &[Sli::Latency]).map_or_else(
+    latency_objective(w).map_or_else(
         || "errors and latency are at their usual level".to_owned(),
         |(share, limit)| format!("{share} of the requests end within {limit}"),
     )
@@ -89,20 +103,20 @@ fn of_finding(w: &System<'_>, finding: &Finding) -> Option<Test> {
     Some(match (ends, at.kind) {
         (Some((from, to)), _) if is_once => test(
             FailureMode::MsgDup,
-            format!("drop the reply of {} to {}", to.id, from.id),
+            phrase!("drop the reply of {} to {}", to.id, from.id),
             "the call takes effect once",
             "",
         ),
         // A stall holds the workers of a consumer, and so sends fewer calls.
         (Some((from, to)), _) if topic == Topic::RetryLoad && from.only_consumes() => test(
             FailureMode::DepDown,
-            format!("fail all calls to {} for 1min at the peak", to.id),
+            phrase!("fail all calls to {} for 1min at the peak", to.id),
             "calls succeed again at once, and the backlog drains",
             "retries above 10% of the calls",
         ),
         (Some((_, to)), _) if matches!(topic, Topic::MultipliedRetries | Topic::RetryLoad) => test(
             FailureMode::DepSlow,
-            format!("stall {} for 1min at the peak", to.id),
+            phrase!("stall {} for 1min at the peak", to.id),
             "errors end with the stall",
             "retries above 10% of the calls",
         ),
@@ -117,22 +131,22 @@ fn of_finding(w: &System<'_>, finding: &Finding) -> Option<Test> {
             };
             test(
                 FailureMode::DepSlow,
-                format!("let {} hang for 2min", to.id),
+                phrase!("let {} hang for 2min", to.id),
                 passes,
                 busy_threads(&from).unwrap_or_default(),
             )
         }
         (None, "queue") if is_once && !is_unsafe_repeat(finding) => {
-            let action = format!("let {} take its longest time for a message", w.queue(at.name())?.worker()?.id);
+            let action = phrase!("let {} take its longest time for a message", w.queue(at.name())?.worker()?.id);
             test(FailureMode::MsgDup, action, "the message is delivered once", "")
         }
         (None, "queue") if is_once => {
-            let action = format!("kill {} before it acknowledges its work", w.queue(at.name())?.worker()?.id);
+            let action = phrase!("kill {} before it acknowledges its work", w.queue(at.name())?.worker()?.id);
             test(FailureMode::MsgDup, action, "each message takes effect once", "")
         }
         (None, "transaction") if topic == Topic::TornChange => test(
             FailureMode::MsgDup,
-            format!("crash the sender between the two steps of `{}`", at.name()),
+            phrase!("crash the sender between the two steps of `{}`", at.name()),
             "both steps take effect, or neither",
             "",
         ),
@@ -154,11 +168,11 @@ fn busy_threads(s: &ServiceView<'_>) -> Option<String> {
 fn of_hot_key(d: &DatasetView<'_>) -> Option<Test> {
     let (w, hot) = (d.system(), Some(hot_share(workloads_of(d))).filter(|hot| *hot > 0.0)?);
     let peak: f64 = workloads_of(d).map(|x| x.stated().rate_peak().map(Rate::get)).sum::<Option<f64>>()?;
-    let action = format!("send {}, {} with one key", per_s(peak), whole_percent(hot));
-    Some(match threshold(w, &[Sli::Freshness, Sli::QueueAge]).filter(|_| d.queue().is_some()) {
-        Some((_, limit)) => {
-            let alert = format!("lag of any partition above {} (half the target)", show_ms(limit.get() / 2.0));
-            test(FailureMode::Overload, action, format!("the lag stays below {limit}"), alert)
+    let action = phrase!("send {}, {} with one key", per_s(peak), whole_percent(hot));
+    Some(match d.queue().and_then(|q| age_limit(&q)) {
+        Some(limit) => {
+            let alert = phrase!("lag of any partition above {} (half the target)", show_ms(limit.get() / 2.0));
+            test(FailureMode::Overload, action, phrase!("the lag stays below {limit}"), alert)
         }
         None => test(FailureMode::Overload, action, latency_holds(w), ""),
     })
@@ -175,7 +189,7 @@ fn of_move(w: &System<'_>) -> Option<Test> {
     } else {
         "items that differ between the two stores"
     };
-    Some(test(FailureMode::MsgLoss, action.to_owned(), passes, alert))
+    Some(test(FailureMode::MsgLoss, action.into(), passes, alert))
 }
 
 /// The loss of the largest place that has to be tolerated.
@@ -211,7 +225,7 @@ fn of_place(w: &System<'_>) -> Option<Test> {
         w.datasets().filter_map(pause).reduce(f64::max).map(|ms| format!("{bound} {}", show_ms(ms)))
     };
     let after = limit.map_or_else(|| "after the switch".to_owned(), |limit| format!("after {limit}"));
-    Some(test(mode, format!("take {which} {place} out at the peak"), format!("{after}, {}", latency_holds(w)), ""))
+    Some(test(mode, phrase!("take {which} {place} out at the peak"), format!("{after}, {}", latency_holds(w)), ""))
 }
 
 fn of_failure(w: &System<'_>, kind: Kind, part: FieldRef) -> Option<Test> {
@@ -232,34 +246,34 @@ fn of_machine(d: &DatasetView<'_>) -> Option<Test> {
     let promises_all = matches!(d.stated().rpo(), Some(Or::A(rpo)) if rpo.get() == 0.0);
     let (action, passes, alert) = match outcome.writes {
         Writes::Stop { .. } if outcome.lost == Lost::All && is_broker => (
-            format!("replace the node of {id} while messages wait"),
-            "every message is processed".to_owned(),
-            "age of the oldest message".to_owned(),
+            phrase!("replace the node of {id} while messages wait"),
+            phrase!("every message is processed"),
+            phrase!("age of the oldest message"),
         ),
         Writes::AfterFailover if is_broker => {
             let least = r.in_sync_min().value.filter(|least| r.waits_for_all_in_sync() && r.n().value > Some(*least));
-            let alert = least.map_or_else(String::new, |least| {
-                format!("a partition has only {}", crate::text::count(least, "in-sync replica"))
+            let alert = least.map_or_else(Phrase::new, |least| {
+                phrase!("a partition has only {}", crate::text::count(least, "in-sync replica"))
             });
-            (format!("stop one node of {id}"), kept.to_owned(), alert)
+            (phrase!("stop one node of {id}"), kept.into(), alert)
         }
         Writes::AfterFailover | Writes::ByHand => {
             let search = leader_search_ms(d, &mut Provenance::new());
             let exception = outcome.shown_pause(d).map(|time| time.exception()).unwrap_or_default();
             let about = if can_take_longer(d) { "about " } else { "" };
-            let pause = outcome.longest_pause(d).map(|ms| format!("{about}{}{exception}", show_ms(ms + search)));
-            let limit = pause.or_else(|| d.stated().rto().as_ref().and_then(Or::value).map(ToString::to_string));
+            let pause = outcome.longest_pause(d).map(|ms| phrase!("{about}{}{exception}", show_ms(ms + search)));
+            let limit = pause.or_else(|| d.stated().rto().as_ref().and_then(Or::value).map(Phrase::of));
             let result = if Model::of(d.system()).is_behind_queue(&d.at) { "writes resume" } else { "errors end" };
-            let ends = limit.map_or_else(|| "writes resume".to_owned(), |limit| format!("{result} within {limit}"));
-            let passes = if promises_all { format!("{ends}, and {kept}") } else { ends };
-            (format!("force a failover of {id}"), passes, String::new())
+            let ends = limit.map_or_else(|| phrase!("writes resume"), |limit| phrase!("{result} within {limit}"));
+            let passes = if promises_all { phrase!("{ends}, and {kept}") } else { ends };
+            (phrase!("force a failover of {id}"), passes, Phrase::new())
         }
         // The machines of a provider cannot be stopped.
         Writes::Continue if !d.is_opaque() => {
             let hints = r.hinted_handoff_max().value.filter(|_| r.hinted_handoff_max().stated());
             let alert =
-                hints.map_or_else(String::new, |kept| format!("a node is down for over {}", show_ms(kept.get() / 3.0)));
-            (format!("stop one node of {id}"), if promises_all { kept } else { "no request fails" }.to_owned(), alert)
+                hints.map_or_else(Phrase::new, |kept| phrase!("a node is down for over {}", show_ms(kept.get() / 3.0)));
+            (phrase!("stop one node of {id}"), if promises_all { kept } else { "no request fails" }.into(), alert)
         }
         _ => return None,
     };
@@ -268,7 +282,7 @@ fn of_machine(d: &DatasetView<'_>) -> Option<Test> {
 
 /// The outage of a store that a consumer writes, so that its queue fills.
 fn of_backlog(w: &System<'_>, store: FieldRef) -> Option<Test> {
-    let feeds = |q: &QueueView<'_>| q.worker().is_some_and(|s| s.calls_dataset(Id::from(store.name())));
+    let feeds = |q: &QueueView<'_>| q.worker().is_some_and(|s| s.calls_dataset(Id::from(&**store.name())));
     let q = w.queues().find(feeds)?;
     let is_needed = |x: WorkloadView<'_>| {
         let needs = |at: &FieldRef| w.network().part(at).is_some_and(|part| Model::of(w).needs(&x.at, part));
@@ -279,13 +293,13 @@ fn of_backlog(w: &System<'_>, store: FieldRef) -> Option<Test> {
     let (ms, drain) =
         rows.find_map(|row| if let Subject::Outage(ms) = row.subject { Some((ms, row.drains_in)) } else { None })?;
     let passes = drain.map_or_else(
-        || "the backlog drains".to_owned(),
-        |ms| format!("the backlog drains in {} at the usual load", crate::text::number::roughly(ms)),
+        || phrase!("the backlog drains"),
+        |ms| phrase!("the backlog drains in {} at the usual load", crate::text::number::roughly(ms)),
     );
-    let target = threshold(w, &[Sli::Freshness, Sli::QueueAge]).map(|(_, limit)| (limit, "target"));
+    let target = age_limit(&q).map(|limit| (limit, "target"));
     let kept = q.retention().and_then(|kept| Some((kept.value?, "retention")));
-    let half = |(limit, name): (Span, &str)| format!("above {} (half the {name})", show_ms(limit.get() / 2.0));
-    let limits: Vec<String> = target.into_iter().chain(kept).map(half).collect_vec();
-    let alert = if limits.is_empty() { String::new() } else { format!("oldest message {}", limits.join(", and ")) };
-    Some(test(FailureMode::DepDown, format!("stop {} for {}", store.name(), show_ms(ms)), passes, alert))
+    let half = |(limit, name): (Span, &str)| phrase!("above {} (half the {name})", show_ms(limit.get() / 2.0));
+    let limits: Vec<Phrase> = target.into_iter().chain(kept).map(half).collect_vec();
+    let alert = if limits.is_empty() { Phrase::new() } else { phrase!("oldest message {}", limits.joined(", and ")) };
+    Some(test(FailureMode::DepDown, phrase!("stop {} for {}", store.name(), show_ms(ms)), passes, alert))
 }

@@ -5,6 +5,7 @@ mod times;
 
 pub(crate) use times::Times;
 
+use crate::text::{Phrase, phrase};
 use std::sync::Arc;
 
 use super::Story;
@@ -19,18 +20,18 @@ use crate::collect::CollectVec;
 #[derive(Debug, Clone)]
 pub(crate) enum Shown {
     /// It holds, unless an input decides that is not stated.
-    Holds(String, Provenance),
+    Holds(Phrase, Provenance),
     Fails(Box<Failure>),
     /// The phases are not enough to tell.
-    Gap(String),
+    Gap(Phrase),
 }
 
 #[derive(Debug, Clone)]
 pub(crate) struct Failure {
-    pub text: String,
+    pub text: Phrase,
     pub phase: Id,
     pub inputs: Provenance,
-    pub repair: String,
+    pub repair: Phrase,
     pub story: Option<Arc<Story>>,
 }
 
@@ -38,7 +39,7 @@ pub(crate) struct Failure {
 pub(crate) struct Move {
     pub at: FieldRef,
     /// The source and the target in words.
-    pub names: [String; 2],
+    pub names: [Phrase; 2],
     pub complete: Shown,
     pub in_time: Shown,
     /// The first phase whose rollback loses data.
@@ -54,7 +55,7 @@ struct Subject<'a> {
     target: &'a System<'a>,
     id: Id,
     ends: (Id, Id),
-    names: [String; 2],
+    names: [Phrase; 2],
     /// With the removal of the source as a cleanup.
     steps: Vec<(usize, PhaseKind)>,
 }
@@ -65,9 +66,9 @@ impl Move {
         let names = timeline.names_of(id);
         let Some(ends) = timeline.ends_of(id).filter(|_| !steps.is_empty()) else {
             let gap = Shown::Gap(if steps.is_empty() {
-                "no phase moves its data; dsbench plan --rollout proposes some".to_owned()
+                phrase!("no phase moves its data; dsbench plan --rollout proposes some")
             } else {
-                format!("state {at}.from and {at}.to")
+                phrase!("state {at}.from and {at}.to")
             });
             return Self {
                 at,
@@ -102,7 +103,7 @@ impl Subject<'_> {
         self.steps.iter().find(|(_, own)| *own == kind).map(|(place, _)| *place)
     }
 
-    fn failure(&self, place: usize, text: String, repair: impl Into<String>) -> Failure {
+    fn failure(&self, place: usize, text: Phrase, repair: impl Into<Phrase>) -> Failure {
         Failure {
             text,
             phase: self.timeline.phases[place],
@@ -141,8 +142,8 @@ impl Subject<'_> {
         }) {
             return Some(self.failure(
                 *place,
-                format!("{to} does not exist yet"),
-                format!("add {to} in an earlier phase"),
+                phrase!("{to} does not exist yet"),
+                phrase!("add {to} in an earlier phase"),
             ));
         }
         let end = self.first(PhaseKind::Cleanup)?;
@@ -150,8 +151,8 @@ impl Subject<'_> {
         let (kind, what) = uses.into_iter().find(|(kind, _)| self.first(*kind).is_none_or(|place| place >= end))?;
         Some(self.failure(
             end,
-            format!("{from} goes away while it still serves {what}"),
-            format!("switch the {what} to {to} first (a phase `{}`)", kind.word()),
+            phrase!("{from} goes away while it still serves {what}"),
+            phrase!("switch the {what} to {to} first (a phase `{}`)", kind.word()),
         ))
     }
 
@@ -233,8 +234,8 @@ impl Subject<'_> {
         let (place, one) = self.timeline.switches_of(self.id).into_iter().find(|(place, _)| is_early(*place))?;
         let entity = one.entity();
         let who = entity.strip_prefix("service.").unwrap_or(&entity);
-        let text = format!("{who} uses {to} before that has the data of {from}, and its writes never reach {from}");
-        Some(self.failure(*place, text, format!("switch {who} together with the writes (the phase `switch_writes`)")))
+        let text = phrase!("{who} uses {to} before that has the data of {from}, and its writes never reach {from}");
+        Some(self.failure(*place, text, phrase!("switch {who} together with the writes (the phase `switch_writes`)")))
     }
 
     fn complete(&self) -> Shown {
@@ -243,27 +244,27 @@ impl Subject<'_> {
         }
         let (to, fresh) = (&self.names[1], self.needs_fresh_reads());
         let claims = [
-            (Claim::Converges, format!("{to} can lose a write from this phase")),
-            (Claim::FreshReads, "a read can miss an acknowledged write".to_owned()),
+            (Claim::Converges, phrase!("{to} can lose a write from this phase")),
+            (Claim::FreshReads, phrase!("a read can miss an acknowledged write")),
         ];
         for (claim, harm) in claims.into_iter().take(if fresh == Ok(false) { 1 } else { 2 }) {
             let (place, story) = match self.searched(claim, "then a read misses the last acknowledged write") {
                 Ok(Some(found)) => found,
                 Ok(None) => continue,
-                Err(why) => return Shown::Gap(why),
+                Err(why) => return Shown::Gap(why.into()),
             };
             let (flaw, repair) = self.flaw();
             let mut failure =
-                Failure { story: Some(story), ..self.failure(place, format!("{harm}, because {flaw}"), repair) };
+                Failure { story: Some(story), ..self.failure(place, phrase!("{harm}, because {flaw}"), repair) };
             if let (Claim::FreshReads, Err(field)) = (claim, fresh) {
                 failure.inputs.wait_for(field);
             }
             return Shown::Fails(Box::new(failure));
         }
         match [PhaseKind::SwitchReads, PhaseKind::SwitchWrites].into_iter().find(|kind| self.first(*kind).is_none()) {
-            Some(kind) => Shown::Gap(format!("no phase has the kind {}", kind.word())),
+            Some(kind) => Shown::Gap(phrase!("no phase has the kind {}", kind.word())),
             None => Shown::Holds(
-                "a model check finds no lost write in these phases, if the move ends in time".to_owned(),
+                phrase!("a model check finds no lost write in these phases, if the move ends in time"),
                 Provenance::new(),
             ),
         }
@@ -273,16 +274,16 @@ impl Subject<'_> {
         let [from, to] = &self.names;
         let lost = self.first(PhaseKind::SwitchWrites).and_then(|place| {
             let (_, story) =
-                self.searched(Claim::WayBack, &format!("then a rollback to {from} loses that write")).ok()??;
+                self.searched(Claim::WayBack, &phrase!("then a rollback to {from} loses that write")).ok()??;
             let (text, repair) = if self.first(PhaseKind::ReplicateBack).is_some_and(|back| back < place) {
                 (
-                    format!("both stores take writes, and an older one of {to} can overwrite a newer one in {from}"),
-                    "pause the writes for the switch".to_owned(),
+                    phrase!("both stores take writes, and an older one of {to} can overwrite a newer one in {from}"),
+                    phrase!("pause the writes for the switch"),
                 )
             } else {
                 (
-                    format!("new writes reach only {to}, and a rollback to {from} loses them"),
-                    format!("replicate from {to} back to {from} before the writes switch (a phase `replicate_back`)"),
+                    phrase!("new writes reach only {to}, and a rollback to {from} loses them"),
+                    phrase!("replicate from {to} back to {from} before the writes switch (a phase `replicate_back`)"),
                 )
             };
             Some(Failure { story: Some(story), ..self.failure(place, text, repair) })
@@ -290,8 +291,8 @@ impl Subject<'_> {
         lost.or_else(|| {
             Some(self.failure(
                 self.first(PhaseKind::Cleanup)?,
-                format!("{from} is gone"),
-                format!("keep {from} for longer"),
+                phrase!("{from} is gone"),
+                phrase!("keep {from} for longer"),
             ))
         })
     }

@@ -11,6 +11,7 @@ use dsbench_flows::{self as engine, Counterexample, Design, Options, Program, Ve
 use crate::collect::CollectVec;
 use crate::evaluation::flows::{Depth, Story};
 use crate::model::brief::{Id, PhaseKind};
+use crate::text::Phrase;
 
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Method {
@@ -196,7 +197,7 @@ impl Run {
         Self { events, harm: last_write.filter(|_| claim == Claim::Converges).unwrap_or(phase).saturating_sub(1) }
     }
 
-    pub fn story(&self, [from, to]: &[String; 2], phases: &[Id], end: &str) -> Story {
+    pub fn story(&self, [from, to]: &[Phrase; 2], phases: &[Id], end: &str) -> Story {
         let (mut told, mut all) = (0, Vec::new());
         for (place, (who, words, phase)) in self.events.iter().enumerate() {
             if *phase > told && (!words.is_empty() || place + 1 == self.events.len()) {

@@ -7,6 +7,7 @@ use crate::model::brief::{PhaseKind, Sli, Span};
 use crate::model::system::facts::{DatasetView, WorkloadView};
 use crate::model::system::{FieldRef, Provenance};
 use crate::text::number::{per_s_grouped, roughly, whole_percent};
+use crate::text::{Joined, Phrase, phrase};
 
 /// Milliseconds, as far as they are known.
 #[derive(Debug, Clone, Default)]
@@ -21,7 +22,7 @@ struct Sums<'a> {
     /// The data, in the system in which its load is known.
     data: Option<DatasetView<'a>>,
     times: Times,
-    said: Vec<String>,
+    said: Vec<Phrase>,
     inputs: Provenance,
     /// The time to apply the backlog without new writes, and with them.
     backlog: Option<(f64, f64)>,
@@ -40,14 +41,12 @@ impl Subject<'_> {
         };
         let failures = [sums.copy(), sums.catch_up(), sums.retention(), sums.pause()];
         if [PhaseKind::Replicate, PhaseKind::PauseWrites].into_iter().all(|kind| self.first(kind).is_none()) {
-            sums.said.push("no log or pause limits that time".to_owned());
+            sums.said.push(phrase!("no log or pause limits that time"));
         }
         let shown = match failures.into_iter().flatten().min_by_key(|failure| !failure.inputs.is_proven()) {
             Some(failure) => Shown::Fails(Box::new(failure)),
-            None if self.first(PhaseKind::Backfill).is_none() => {
-                Shown::Gap("no phase has the kind backfill".to_owned())
-            }
-            None => Shown::Holds(sums.said.join("; "), sums.inputs),
+            None if self.first(PhaseKind::Backfill).is_none() => Shown::Gap(phrase!("no phase has the kind backfill")),
+            None => Shown::Holds(sums.said.joined("; "), sums.inputs),
         };
         (sums.times, shown)
     }
@@ -85,7 +84,7 @@ impl<'a> Sums<'a> {
         let (rate, size) = (self.needed("copy_rate", |own| own.copy_rate)?, size?);
         let ms = size.get() / rate.get() * 1000.0;
         self.times.phases.push((place, ms));
-        self.said.push(format!("{size} at {rate} take {}", roughly(ms)));
+        self.said.push(phrase!("{size} at {rate} take {}", roughly(ms)));
 
         let (source, mut inputs) = (self.data.as_ref()?, Provenance::new());
         let rows = rate.get() / source.stated().item_bytes().as_ref()?.p50?.get();
@@ -99,7 +98,7 @@ impl<'a> Sums<'a> {
         (reads + rows > most && reads <= most).then(|| {
             let [rows, reads, most] = [rows, reads, most].map(per_s_grouped);
             let text =
-                format!("the copy reads {rows} beside the {reads} of requests, and {} serves {most}", self.of.names[0]);
+                phrase!("the copy reads {rows} beside the {reads} of requests, and {} serves {most}", self.of.names[0]);
             Failure { inputs, ..self.of.failure(place, text, "copy more slowly, or from a snapshot") }
         })
     }
@@ -113,12 +112,12 @@ impl<'a> Sums<'a> {
     fn retention(&mut self) -> Option<Failure> {
         let ((place, ms), kept) = (self.logged()?, self.needed("log_retention", |own| own.log_retention)?);
         let sum = self.said.first().filter(|_| self.times.phases.first() == Some(&(place, ms))).cloned();
-        self.said.push(format!("the log keeps {kept}"));
+        self.said.push(phrase!("the log keeps {kept}"));
         (ms > kept.get()).then(|| {
-            let sum = sum.unwrap_or_else(|| format!("{} pass until the backfill ends", roughly(ms)));
+            let sum = sum.unwrap_or_else(|| phrase!("{} pass until the backfill ends", roughly(ms)));
             self.of.failure(
                 place,
-                format!("{sum}, but the log keeps only {kept}"),
+                phrase!("{sum}, but the log keeps only {kept}"),
                 format!("keep the log for {}, or copy faster", roughly(2.0 * ms)),
             )
         })
@@ -153,11 +152,11 @@ impl<'a> Sums<'a> {
                 .iter()
                 .filter(|x| x.stated().rate_avg().is_none() && writes < 3.0 * applied)
                 .for_each(|x| inputs.wait_for(x.at.field("rate_avg")));
-            let text = format!(
+            let text = phrase!(
                 "{writes_words} of writes arrive and {applied_words} are applied, so {} never catches up",
                 self.of.names[1]
             );
-            let repair = format!("apply more than {writes_words}, in batches or in parallel");
+            let repair = phrase!("apply more than {writes_words}, in batches or in parallel");
             return Some(Failure { inputs, ..self.of.failure(if is_paused { end } else { place }, text, repair) });
         }
         self.inputs.include(&inputs, requests >= applied);
@@ -165,7 +164,7 @@ impl<'a> Sums<'a> {
         if !self.times.phases.is_empty() {
             self.backlog = Some((logged * writes / applied, ms)).filter(|_| is_paused);
             self.times.phases.extend((!is_paused && place > end).then_some((place, ms)));
-            self.said.push(format!(
+            self.said.push(phrase!(
                 "at {applied_words} against {writes_words} of writes, the backlog takes {}",
                 roughly(ms)
             ));
@@ -178,7 +177,7 @@ impl<'a> Sums<'a> {
         let Some(end) = self.of.first(PhaseKind::SwitchWrites).filter(|end| *end > start) else {
             return Some(self.of.failure(
                 start,
-                "no later phase ends the pause of writes".to_owned(),
+                phrase!("no later phase ends the pause of writes"),
                 "switch the writes after the pause (a phase `switch_writes`)",
             ));
         };
@@ -238,16 +237,16 @@ impl<'a> Sums<'a> {
             return None;
         };
         let (words, is_too_long) = match (deadline, budget) {
-            (Some(deadline), _) if ms < deadline => (format!(", within the deadline of {}", show_ms(deadline)), false),
+            (Some(deadline), _) if ms < deadline => (phrase!(", within the deadline of {}", show_ms(deadline)), false),
             (_, Some((budget, share))) => {
                 let used = (ms * share / budget).max(0.01);
                 let writing = if share < 1.0 {
-                    format!(", as {} of the requests write", crate::text::number::percent(share))
+                    phrase!(", as {} of the requests write", crate::text::number::percent(share))
                 } else {
-                    String::new()
+                    Phrase::new()
                 };
                 (
-                    format!(
+                    phrase!(
                         ", which at the mean load uses up to {} of the error budget of {}{writing}",
                         whole_percent((100.0 * used).ceil() / 100.0),
                         roughly(budget)
@@ -256,12 +255,12 @@ impl<'a> Sums<'a> {
                 )
             }
             (Some(deadline), None) => (
-                format!(", beyond their deadline of {}, and no objective allows them to fail", show_ms(deadline)),
+                phrase!(", beyond their deadline of {}, and no objective allows them to fail", show_ms(deadline)),
                 true,
             ),
-            (None, None) => (String::new(), false),
+            (None, None) => (Phrase::new(), false),
         };
-        let text = format!("writes pause for {}{words}", roughly(ms));
+        let text = phrase!("writes pause for {}{words}", roughly(ms));
         self.said.push(text.clone());
         is_too_long.then(|| {
             self.of.failure(start, text, "copy and catch up before the pause, so that it only applies the last changes")

@@ -159,7 +159,7 @@ fn gathered<'a>(
 
 /// The requirement of an objective on the services whose availability is not stated, in words; None where all are
 /// stated, or where the stated ones alone miss it.
-pub(crate) fn needed(w: &System<'_>, workload: &WorkloadView<'_>, objective: f64) -> Option<String> {
+pub(crate) fn needed(w: &System<'_>, workload: &WorkloadView<'_>, objective: f64) -> Option<Phrase> {
     let found = stated_factors(w, workload, &mut Provenance::new()).filter(|found| !found.unstated.is_empty())?;
     let left = 1.0 - objective - composite(&found.parts).map_or(0.0, Availability::down);
     // The rest of the budget, in equal parts.
@@ -168,11 +168,11 @@ pub(crate) fn needed(w: &System<'_>, workload: &WorkloadView<'_>, objective: f64
     let digit = 10_f64.powf(each.log10().floor() - 1.0);
     let up = Availability::from_down(((each / digit + 1e-6).floor() * digit).min(1.0)).ok().filter(|_| left > 0.0)?;
     let who = match found.unstated.as_slice() {
-        [(one, _)] => format!("{one} needs"),
-        few if few.len() < 4 => format!("{} need", few.iter().map(|(name, _)| *name).collect_vec().join(", ")),
-        many => format!("each of {} services needs", many.len()),
+        [(one, _)] => phrase!("{} needs", Named(one)),
+        few if few.len() < 4 => phrase!("{} need", few.iter().map(|(name, _)| Named(name)).joined(", ")),
+        many => phrase!("each of {} services needs", many.len()),
     };
-    Some(format!("{who} {}", show_availability(up.up(), up.down())))
+    Some(phrase!("{who} {}", show_availability(up.up(), up.down())))
 }
 
 /// The availability of a request that may need all of these parts.

@@ -364,7 +364,7 @@ impl Progress<'_> {
         }
         let world = &setting.worlds[trial.world];
         let words = match scenario.kind {
-            Tag::Failure(_) if trial.is_uneven => world.opening(),
+            Tag::Failure(_) if trial.is_uneven => world.opening().into_string(),
             Tag::Failure(_) => setting.words.clone(),
             Tag::Scenario(_) if trial.is_uneven || world.load != 1.0 => {
                 format!("{} ({})", scenario.words, world.opening())

@@ -28,7 +28,7 @@ fn compute(w: &System<'_>, out: &mut Figures) {
             if let Some((_, limit)) = above {
                 left_for(w, &c, &mut t);
                 let f = out.push(&WORST, &c.at, amount, &t);
-                f.tell(|| limit.describe(w));
+                f.tell(|| limit.describe(w).into_string());
             } else {
                 out.push(&WORST, &c.at, amount, &t);
             }
@@ -38,7 +38,7 @@ fn compute(w: &System<'_>, out: &mut Figures) {
         let f = out.push(&WORST, &c.at, amount, t);
         f.tell(|| text::count(wait.attempts, "attempt"));
         if let Some((ms, limit)) = hard_limit(w, &c, &mut Provenance::new()).filter(|(ms, _)| *ms > 0.0) {
-            f.aim(must_fit(w, &c).then_some(Amount::Ms(ms))).tell(|| limit.describe(w));
+            f.aim(must_fit(w, &c).then_some(Amount::Ms(ms))).tell(|| limit.describe(w).into_string());
         }
         if let (Some(Ok(time)), true) = (wait.attempts_ms(), wait.attempts > 1) {
             let mean = Amount::Ms(time.mean_ms.min(wait.deadline.unwrap_or(f64::MAX)));

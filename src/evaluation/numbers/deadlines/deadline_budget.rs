@@ -16,5 +16,5 @@ fn compute(c: &CallView<'_>, out: &mut Figures) {
     let mut t = w.trace();
     let Some((ms, limit)) = left_for(w, c, &mut t) else { return };
     let f = out.push(&VALUE, &c.at, Amount::Ms(ms), &t);
-    f.tell(|| limit.describe(w));
+    f.tell(|| limit.describe(w).into_string());
 }

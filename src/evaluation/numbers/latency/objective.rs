@@ -31,23 +31,23 @@ impl Deciding {
     }
 
     /// The largest part of the time: "5 calls to records take 5 x (120ms + 3ms)".
-    pub fn cause(&self, w: &System<'_>) -> String {
+    pub fn cause(&self, w: &System<'_>) -> Phrase {
         let (ms, step) = self.time.largest;
-        let callee = |call: usize| w.call_at(call).and_then(|c| c.callee()).map_or("", |s| s.id.text());
+        let callee = |call: usize| w.call_at(call).and_then(|c| c.callee()).map_or(Name::NONE, |s| s.id.name());
         match (step, self.region) {
             (_, Some(region)) if self.trip >= ms => {
-                format!("the round trip from {region} takes {}", show_ms(self.trip))
+                phrase!("the round trip from {region} takes {}", show_ms(self.trip))
             }
-            (Step::None, _) => format!("a round trip takes {}", show_ms(ms)),
-            (Step::Service(service), _) => format!("{} takes {}", w.graph.services[service], show_ms(ms)),
+            (Step::None, _) => phrase!("a round trip takes {}", show_ms(ms)),
+            (Step::Service(service), _) => phrase!("{} takes {}", w.graph.services[service], show_ms(ms)),
             (Step::Calls { call, count, trip, callee: each }, _) if count > 1.0 => {
-                format!("the calls to {} take {count} x ({} + {})", callee(call), show_ms(trip), show_ms(each))
+                phrase!("the calls to {} take {count} x ({} + {})", callee(call), show_ms(trip), show_ms(each))
             }
             (Step::Calls { call, trip, .. }, _) => {
-                format!("the round trip to {} takes {}", callee(call), show_ms(trip))
+                phrase!("the round trip to {} takes {}", callee(call), show_ms(trip))
             }
             (Step::Store { dataset, writes }, _) => {
-                format!("a {} of {dataset} takes {}", if writes { "commit" } else { "read" }, show_ms(ms))
+                phrase!("a {} of {dataset} takes {}", if writes { "commit" } else { "read" }, show_ms(ms))
             }
         }
     }

@@ -18,9 +18,9 @@ fn compute(slo: &SloView<'_>, out: &mut Figures) {
     let threshold = slo.stated().threshold().map(|limit| Amount::Ms(limit.get()));
     out.push(&LEAST, &slo.at, Amount::Ms(least.time.ms), &least.inputs())
         .aim(threshold)
-        .tell(|| least.cause(slo.system()));
+        .tell(|| least.cause(slo.system()).into_string());
     if sequential.time.ms > least.time.ms {
         out.push(&SEQUENTIAL, &slo.at, Amount::Ms(sequential.time.ms), &sequential.inputs())
-            .tell(|| sequential.cause(slo.system()));
+            .tell(|| sequential.cause(slo.system()).into_string());
     }
 }

@@ -6,9 +6,13 @@ use crate::evaluation::numbers::prelude::*;
 use crate::model::system::loss::{Part, RemainingReplicas};
 
 impl Count<'_, '_> {
-    /// Whether the zones of its replicas decide a partition; within one region, only their number does.
+    /// Whether the zones of its replicas decide a partition; within one region, only their number does, unless the
+    /// leader stays where it is.
     pub fn is_placed(&self) -> bool {
-        self.r.stated().placement().is_some() || self.d.system().stated().region().len() > 1
+        let has_fixed_leader = self.scheme.has_leader()
+            && self.r.failover_mode().value == Some(FailoverMode::Manual)
+            && self.r.placement().value.is_some();
+        self.r.stated().placement().is_some() || self.d.system().stated().region().len() > 1 || has_fixed_leader
     }
 
     pub fn partition(&mut self, side: &[Part], others: &[Part]) -> Option<Writes> {
@@ -79,7 +83,7 @@ impl Count<'_, '_> {
     }
 
     fn no_side(&self, field: &'static str) -> Writes {
-        Writes::Stop { text: format!("neither side has a quorum of {}", self.d.id), field, lack: Lack::Quorum }
+        Writes::Stop { text: phrase!("neither side has a quorum of {}", self.d.id), field, lack: Lack::Quorum }
     }
 
     /// Notes the input that keeps a leader on the other side from writing.

@@ -2,7 +2,7 @@
 
 use crate::evaluation::numbers::prelude::*;
 use crate::model::system::loss::{Part, regions, zones};
-use crate::text::{count, join};
+use crate::text::count;
 
 /// One case of a failure.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
@@ -23,6 +23,16 @@ impl Event {
         matches!(self, Self::Places(lost) if lost.iter().any(|place| matches!(place, Part::Region(_))))
     }
 
+    /// Whether a whole region is lost or cut off.
+    pub fn is_of_region(&self) -> bool {
+        match self {
+            Self::Places(places) | Self::Partition(places, _) => {
+                places.iter().any(|own| matches!(own, Part::Region(_)))
+            }
+            Self::Machines(_) | Self::Isolated => false,
+        }
+    }
+
     /// A zone or a region against all others.
     pub fn cut(w: &System<'_>, place: Part) -> Self {
         let mut others = if matches!(place, Part::Region(_)) { regions(w) } else { zones(w) };
@@ -31,20 +41,20 @@ impl Event {
     }
 
     /// The start of a sentence on its effect: "without eu/a".
-    pub fn opening(&self) -> String {
+    pub fn opening(&self) -> Phrase {
         match self {
-            Self::Machines(1) => "without one machine".to_owned(),
-            Self::Machines(n) => format!("without {n} machines"),
+            Self::Machines(1) => phrase!("without one machine"),
+            Self::Machines(n) => phrase!("without {n} machines"),
             Self::Places(lost) => {
                 let kind = if matches!(lost[..], [Part::Region(_)]) { "region " } else { "" };
-                format!("without {kind}{}", join(lost.iter().map(Part::id), "and"))
+                phrase!("without {kind}{}", Phrase::join(lost.iter().map(|place| Named(place.id())), "and"))
             }
-            Self::Partition(place, _) => format!(
+            Self::Partition(place, _) => phrase!(
                 "while {} {} cut off",
-                join(place.iter().map(Part::id), "and"),
+                Phrase::join(place.iter().map(|place| Named(place.id())), "and"),
                 crate::text::agree(place.len(), "is", "are")
             ),
-            Self::Isolated => "while one machine is cut off".to_owned(),
+            Self::Isolated => phrase!("while one machine is cut off"),
         }
     }
 }
@@ -66,7 +76,7 @@ fn combinations(places: &[Part], n: usize) -> Option<Vec<Vec<Part>>> {
 }
 
 /// The cases of a failure, and all of them in words; `None` for a mode that has none to count.
-pub(crate) fn events(failure: &FailureView<'_>, t: &mut Provenance) -> Option<(Vec<Event>, String)> {
+pub(crate) fn events(failure: &FailureView<'_>, t: &mut Provenance) -> Option<(Vec<Event>, Phrase)> {
     use FailureMode as M;
     let (w, at_once) = (failure.system(), t.take(failure.concurrent_max()).unwrap_or(1));
     let (places, kind) = match (*failure.stated().mode())? {
@@ -82,14 +92,14 @@ pub(crate) fn events(failure: &FailureView<'_>, t: &mut Provenance) -> Option<(V
     let places: Vec<Part> = places.into_iter().filter(|place| failure.reaches(place)).collect_vec();
     if places.is_empty() {
         t.wait_for(FieldRef::single("region", ""));
-        return Some((Vec::new(), String::new()));
+        return Some((Vec::new(), Phrase::new()));
     }
     let n = usize::try_from(at_once).unwrap_or(usize::MAX).min(places.len());
     let events: Vec<Event> =
         combinations(&places, n)?.into_iter().map(|lost| Event::Places(with_shared_fate(w, lost))).collect_vec();
     let words = match &events[..] {
         [only] => only.opening(),
-        _ => format!(
+        _ => phrase!(
             "without any {} of {}",
             if n == 1 { "one".into() } else { n.to_string() },
             count(places.len(), kind)
@@ -99,17 +109,17 @@ pub(crate) fn events(failure: &FailureView<'_>, t: &mut Provenance) -> Option<(V
 }
 
 /// Each region against the others; within one region, each zone.
-fn partitions(failure: &FailureView<'_>) -> (Vec<Event>, String) {
+fn partitions(failure: &FailureView<'_>) -> (Vec<Event>, Phrase) {
     let w = failure.system();
     let (places, kind) = if w.stated().region().len() > 1 { (regions(w), "region") } else { (zones(w), "zone") };
     if places.len() < 2 {
         return (vec![Event::Isolated], Event::Isolated.opening());
     }
     let cut = places.iter().filter(|place| failure.reaches(place));
-    (cut.map(|place| Event::cut(w, place.clone())).collect_vec(), format!("while any one {kind} is cut off"))
+    (cut.map(|place| Event::cut(w, place.clone())).collect_vec(), phrase!("while any one {kind} is cut off"))
 }
 
-/// Some zones with those that fail together with them. A cause that takes a whole region is the loss of that region.
+/// Some places with the zones that fail together with them. A cause that takes a whole region is the loss of that region.
 fn with_shared_fate(w: &System<'_>, mut lost: Vec<Part>) -> Vec<Part> {
     for row in w.stated().topology().iter().flat_map(|topology| topology.shared_fate.elements()) {
         let shared: Vec<Part> = w
@@ -117,6 +127,13 @@ fn with_shared_fate(w: &System<'_>, mut lost: Vec<Part>) -> Vec<Part> {
             .iter()
             .map(|zone| Part::Zone(zone.to_string()))
             .collect_vec();
+        let is_gone =
+            |zone: &Part| lost.iter().any(|place| matches!(place, Part::Region(_)) && place.contains(zone.id()));
+        if shared.iter().any(is_gone) {
+            let elsewhere = shared.iter().filter(|zone| !is_gone(zone) && !lost.contains(zone)).cloned().collect_vec();
+            lost.extend(elsewhere);
+            continue;
+        }
         let Some(first) = lost.iter().find(|zone| shared.contains(zone)) else { continue };
         if zones(w).iter().any(|zone| region_of(zone.id()) == region_of(first.id()) && !shared.contains(zone)) {
             lost.retain(|zone| !shared.contains(zone));

@@ -22,7 +22,9 @@ impl Count<'_, '_> {
             }
             Event::Partition(..) | Event::Isolated => self.hosted_machines(1),
         };
-        self.out.loss_inputs.extend(&self.out.inputs);
+        if writes.is_some() || self.out.lost != Lost::Nothing || !matches!(event, Event::Places(_)) {
+            self.out.loss_inputs.extend(&self.out.inputs);
+        }
         writes
     }
 
@@ -67,7 +69,7 @@ impl Count<'_, '_> {
     fn hosted_zones(&mut self, lost: &[Part]) -> Option<Writes> {
         self.out.inputs.require(self.d.product())?;
         if lost.len() > 1 {
-            return Some(Writes::Uncovered(format!(
+            return Some(Writes::Uncovered(phrase!(
                 "the provider of {} promises nothing for several zones at once",
                 self.d.id
             )));
@@ -79,6 +81,10 @@ impl Count<'_, '_> {
         }
         if self.r.stated().placement().is_none() {
             self.out.inputs.wait_for(self.d.at.field("replication.placement"));
+            // Its storage is in several zones, wherever its instances run.
+            if self.r.can(Ability::SharedStorage) && self.r.can(Ability::WritesInZones) {
+                self.out.lost = Lost::Nothing;
+            }
             return None;
         }
         self.hosted_places(lost)
@@ -105,7 +111,7 @@ impl Count<'_, '_> {
             return Some(if keeps_leader { self.untouched() } else { writes });
         }
         if !self.r.can(Ability::AsynchronousRegions) {
-            return Some(Writes::Uncovered(format!(
+            return Some(Writes::Uncovered(phrase!(
                 "the provider of {} decides its failover to another region",
                 self.d.id
             )));

@@ -22,7 +22,7 @@ pub(crate) enum Writes {
     ByHand,
     /// They stop for as long as the failure lasts.
     Stop {
-        text: String,
+        text: Phrase,
         field: &'static str,
         lack: Lack,
     },
@@ -30,7 +30,7 @@ pub(crate) enum Writes {
     #[default]
     Unknown,
     /// No method covers it, for this reason.
-    Uncovered(String),
+    Uncovered(Phrase),
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -74,11 +74,13 @@ impl Outcome {
 
     fn calculate(d: &DatasetView<'_>, event: &Event) -> Self {
         let (r, mut out) = (d.replication(), Self::default());
-        let Some(scheme) = out.inputs.require(r.scheme()) else { return out };
+        let is_single = *r.stated().n() == Some(1);
+        let scheme = if is_single { out.inputs.mention(r.scheme()) } else { out.inputs.require(r.scheme()) };
+        let Some(scheme) = scheme else { return out };
         let mut count = replicas::Count { d, r, scheme, out: &mut out };
         let writes = match event {
             _ if scheme == Scheme::Custom => {
-                Some(Writes::Uncovered(format!("no method covers the custom replication of {}", d.id)))
+                Some(Writes::Uncovered(phrase!("no method covers the custom replication of {}", d.id)))
             }
             _ if d.is_opaque() => count.hosted(event),
             Event::Machines(lost) => count.machines(*lost),
@@ -142,7 +144,7 @@ impl Outcome {
     }
 
     /// "resume after 20s to 40s"; it follows "writes".
-    pub fn writes_in_words(&self, d: &DatasetView<'_>) -> String {
+    pub fn writes_in_words(&self, d: &DatasetView<'_>) -> Phrase {
         let mut words = self.resumption(d);
         if self.writes == Writes::AfterFailover {
             let arbiter = d.at.field("replication.failover.arbiter_placement");
@@ -154,7 +156,7 @@ impl Outcome {
         words
     }
 
-    fn resumption(&self, d: &DatasetView<'_>) -> String {
+    fn resumption(&self, d: &DatasetView<'_>) -> Phrase {
         match (&self.writes, self.shown_pause(d)) {
             (_, Some(time)) => {
                 let (least, most) = (show_ms(time.shortest), show_ms(time.longest));
@@ -167,20 +169,20 @@ impl Outcome {
                 } else {
                     format!("after {least} to {most}")
                 };
-                format!(
+                phrase!(
                     "{typically}resume {range}{}{}",
                     if has_timers(d) { "" } else { " with default timers" },
                     time.exception()
                 )
             }
-            (Writes::Continue, _) => "continue".to_owned(),
+            (Writes::Continue, _) => phrase!("continue"),
             (Writes::AfterFailover, _) => match self.longest_pause(d) {
-                Some(ms) => format!("resume after about {}", show_ms(ms)),
-                None => "resume after a failover, whose detection time is not stated".to_owned(),
+                Some(ms) => phrase!("resume after about {}", show_ms(ms)),
+                None => phrase!("resume after a failover, whose detection time is not stated"),
             },
-            (Writes::ByHand, _) => "stop until a person promotes a replica".to_owned(),
-            (Writes::Stop { text, .. }, _) => format!("stop; {text}"),
-            (Writes::Unknown | Writes::Uncovered(_), _) => "may stop".to_owned(),
+            (Writes::ByHand, _) => phrase!("stop until a person promotes a replica"),
+            (Writes::Stop { text, .. }, _) => phrase!("stop; {text}"),
+            (Writes::Unknown | Writes::Uncovered(_), _) => phrase!("may stop"),
         }
     }
 }
@@ -262,7 +264,7 @@ pub(crate) fn exposed<'a>(d: &DatasetView<'a>) -> Option<&'a Case> {
 pub(crate) fn beyond_rpo<'a>(d: &DatasetView<'a>, rpo: f64) -> Option<&'a Case> {
     let exceeds = |Case { outcome, event, .. }: &&Case| match outcome.lost {
         Lost::All if event.has_region() && d.backup_off_site().value == Some(false) => true,
-        Lost::All => !has_backup_within(d, rpo) && matches!(event, Event::Places(_)),
+        Lost::All => !has_backup_within(d, rpo),
         Lost::Recent => (outcome.old_leader_ms > 0.0 || d.is_opaque()) && (rpo == 0.0 || outcome.lost_ms(d) > rpo),
         Lost::Nothing | Lost::Unknown => false,
     };

@@ -30,7 +30,7 @@ impl Count<'_, '_> {
             self.r.failover_arbiter_placement().value.map_or(0, |zones| self.d.system().zones_of(&zones).len() as u64);
         // A coordinator is needed all the time, and not only for a failover.
         if self.r.arbiter() == Some(Arbiter::Coordinator) && members > 0 && 2 * lost >= members {
-            let text = format!("the arbiter of {} can lose its majority", self.d.id);
+            let text = phrase!("the arbiter of {} can lose its majority", self.d.id);
             return Some(Writes::Stop { text, field: "replication.failover.arbiter_placement", lack: Lack::Quorum });
         }
         // Monitors usually run beside the replicas, where half of them is no majority.
@@ -74,7 +74,7 @@ impl Count<'_, '_> {
         let needs_arbiter = arbiter != Some(Arbiter::Monitors) || replicas.is_leader_lost();
         if let Some((left, all)) = self.r.arbiter_without_majority(gone, &mut self.out.inputs).filter(|_| needs_arbiter)
         {
-            let text = format!("{} cannot fail over: {left} of {all} members of its arbiter are left", self.d.id);
+            let text = phrase!("{} cannot fail over: {left} of {all} members of its arbiter are left", self.d.id);
             return Some(Writes::Stop { text, field: "replication.failover.arbiter_placement", lack: Lack::Quorum });
         }
         // Half of the replicas cannot tell a lost region from a broken link to it.
@@ -109,7 +109,7 @@ impl Count<'_, '_> {
             FailoverMode::Auto => Writes::AfterFailover,
             FailoverMode::Manual => Writes::ByHand,
             FailoverMode::None => Writes::Stop {
-                text: format!("no replica takes over the writes of {}", self.d.id),
+                text: phrase!("no replica takes over the writes of {}", self.d.id),
                 field: "replication.failover.mode",
                 lack: Lack::Failover,
             },
@@ -153,14 +153,14 @@ impl Count<'_, '_> {
     }
 
     pub fn no_replica(&self, field: &'static str) -> Writes {
-        Writes::Stop { text: format!("no replica of {} is left", self.d.id), field, lack: Lack::Replica }
+        Writes::Stop { text: phrase!("no replica of {} is left", self.d.id), field, lack: Lack::Replica }
     }
 
     fn no_quorum(&self, left: u64, all: u64, field: &'static str) -> Writes {
         let is_in_sync_set = self.r.in_sync_set().value == Some(InSyncSet::Dynamic) && self.d.is_broker();
         let lack = if is_in_sync_set { "too few in-sync replicas" } else { "no quorum" };
         Writes::Stop {
-            text: format!(
+            text: phrase!(
                 "{} has {lack}: {left} of {all} replicas {} left",
                 self.d.id,
                 crate::text::agree(left, "is", "are")
@@ -180,7 +180,10 @@ impl Count<'_, '_> {
         let listed =
             self.r.stated().placement().as_ref().map(Vec::len) == replicas.as_ref().map(RemainingReplicas::total);
         let mut sizes = Provenance::new();
-        self.d.quorums(&mut sizes);
+        // A single replica is its own quorum under any scheme.
+        if *self.r.stated().n() != Some(1) {
+            self.d.quorums(&mut sizes);
+        }
         let implied: &[&str] = if listed && self.scheme != Scheme::LeaderlessQuorum {
             &["replication.n", "replication.voters", "replication.w", "replication.election_quorum"]
         } else {

@@ -3,10 +3,9 @@
 use super::model::Link;
 use super::state::losses;
 use super::{Model, State, World};
-use crate::evaluation::numbers::outcome::Event;
 use crate::evaluation::numbers::prelude::*;
 use crate::model::system::callees::EdgeKind;
-use crate::model::system::loss::{Part, is_zone_up};
+use crate::model::system::loss::is_zone_up;
 
 /// Clients hide a shorter interruption by retrying.
 pub(super) const NOTICED_MS: f64 = 10_000.0;
@@ -35,8 +34,7 @@ pub(crate) fn rediscovery(w: &System<'_>, t: &mut Provenance) -> f64 {
 
 /// The time for which users are still sent to a region that a world loses or cuts off, ms.
 pub(crate) fn steering_ms(w: &System<'_>, world: &World, t: &mut Provenance) -> f64 {
-    let has_region = |event: &Event| matches!(event, Event::Places(lost) | Event::Partition(lost, _) if lost.iter().any(|own| matches!(own, Part::Region(_))));
-    if world.events.iter().any(|(event, _)| has_region(event)) { rediscovery(w, t) } else { 0.0 }
+    if world.events.iter().any(|(event, _)| event.is_of_region()) { rediscovery(w, t) } else { 0.0 }
 }
 
 /// The largest share of a workload that enters at the lost instances of a service. Clients use their own region.
@@ -71,9 +69,8 @@ pub(crate) fn misdirected(w: &System<'_>, world: &World, state: &State, entry: u
 pub(crate) fn misdirected_below(w: &System<'_>, state: &State, entry: usize) -> f64 {
     let model = Model::of(w);
     let is_single = |link: &Link| {
-        let attempts = link.edge.call.and_then(|call| w.call_at(call)).map(|call| call.attempts());
-        let attempts = attempts.filter(Known::stated).and_then(|attempts| attempts.value);
-        link.edge.kind == EdgeKind::Waits && !link.policy.is_optional && attempts == Some(1)
+        let is_made_once = link.edge.call.and_then(|call| w.call_at(call)).is_some_and(|call| !call.retries());
+        link.edge.kind == EdgeKind::Waits && !link.policy.is_optional && is_made_once
     };
     let mut worst = 0.0_f64;
     for source in model.sources.iter().filter(|source| source.is_workload() && source.entry == entry) {

@@ -1,5 +1,6 @@
 //! The limits that keep requests from being served, with their arithmetic and their inputs.
 
+use super::causes::Lacking;
 use super::gate::{Gate, Passage, Unit};
 use super::model::Model;
 use super::reply::Stall;
@@ -60,6 +61,8 @@ pub(crate) struct Limit {
     pub is_chance: bool,
     /// Whether requests of users fail with them.
     pub is_needed: bool,
+    /// The part, with its utilisation, whose queue makes the requests wait although they can do without it.
+    pub behind: Option<(usize, f64)>,
 }
 
 /// A part that does not serve its requests in a world.
@@ -67,16 +70,15 @@ pub(crate) struct Limit {
 pub(crate) struct Harm {
     pub at: FieldRef,
     /// The world and its effect: "without eu, no replica of orders is left".
-    pub text: String,
+    pub text: Phrase,
     /// The field to change.
     pub field: FieldRef,
+    pub lacks: Lacking,
+    /// The use of a gate that is too small, as a multiple of its size.
+    pub overuse: Option<f64>,
     /// Whether stated rates and counts alone show that requests fail for as long as the world lasts.
     pub is_outage: bool,
     pub trace: Provenance,
-}
-
-fn name(part: &FieldRef) -> &'static str {
-    part.id.map_or("", |id| id.text())
 }
 
 /// Timeouts of a few minutes are set in seconds.
@@ -136,67 +138,106 @@ impl Limit {
         }
     }
 
+    /// Whether calls that wait fill it, and so hold up requests that would succeed.
+    pub fn has_bystanders(&self) -> bool {
+        matches!(self.cause, Cause::Gate { is_moot: false, .. }) && self.exhausted_after().is_some()
+    }
+
+    /// The field that states the size of its gate.
+    pub fn gate(&self) -> Option<FieldRef> {
+        if let Cause::Gate { gate, .. } = self.cause { Some(gate.at) } else { None }
+    }
+
+    /// The call whose waits fill it.
+    pub fn waiting_call<'a>(&self, w: &'a System<'a>) -> Option<CallView<'a>> {
+        let Cause::Gate { stall: Some(stall), .. } = self.cause else { return None };
+        call_of(w, stall.edge)
+    }
+
+    /// The slots that those calls need.
+    pub fn held_by_stall(&self) -> f64 {
+        match self.cause {
+            Cause::Gate { per_s, stall: Some(stall), .. } => per_s * stall.share * stall.ms / 1000.0,
+            _ => 0.0,
+        }
+    }
+
     /// Its arithmetic: "api gets 300/s, and its limiter admits 240/s".
-    pub fn text(&self, w: &System<'_>) -> String {
+    pub fn text(&self, w: &System<'_>) -> Phrase {
+        self.text_for(w, None)
+    }
+
+    /// The same for requests that wait for a part further down than their callee.
+    pub fn text_for(&self, w: &System<'_>, awaited: Option<&Name>) -> Phrase {
+        let text = self.arithmetic(w, awaited);
+        let Some((part, utilisation)) = self.behind else { return text };
+        phrase!("{} runs at {} of its capacity, so {text}", w.network().parts[part].name(), whole_percent(utilisation))
+    }
+
+    fn arithmetic(&self, w: &System<'_>, awaited: Option<&Name>) -> Phrase {
         let parts = &w.network().parts;
-        let id = name(&parts[self.part]);
-        let to = |edge: usize| callee_of(w, edge).as_ref().map_or("", name);
+        let id = parts[self.part].name();
+        let to = |edge: usize| callee_of(w, edge).as_ref().map_or(Name::NONE, FieldRef::name);
         let waiter = |timeout: f64| match self.edge {
-            Some(_) => format!("{id} waits {}", show_ms(timeout)),
-            None => format!("requests to {id} end after {}", show_ms(timeout)),
+            Some(_) => phrase!("{id} waits {}", show_ms(timeout)),
+            None => phrase!("requests to {id} end after {}", show_ms(timeout)),
         };
         match self.cause {
             Cause::Stopped(Stop::Unready(needed)) => {
-                format!("no instance of {id} is ready, because its probe needs {}", name(&parts[needed]))
+                phrase!("no instance of {id} is ready, because its probe needs {}", parts[needed].name())
             }
-            Cause::Stopped(Stop::Unreachable) => format!("{id} is cut off from the parts that it works with"),
-            Cause::Stopped(_) => format!("no instance of {id} is left"),
+            Cause::Stopped(Stop::Unreachable) => phrase!("{id} is cut off from the parts that it works with"),
+            Cause::Stopped(_) => phrase!("no instance of {id} is left"),
             Cause::Capacity { per_s: rate, utilisation, has_retries, .. } => {
                 let rates = if rate > 0.0 {
                     let retries = if has_retries { " with retries" } else { "" };
-                    format!(": it gets {}{retries}, and handles {}", per_s(rate), per_s(rate / utilisation))
+                    phrase!(": it gets {}{retries}, and handles {}", per_s(rate), per_s(rate / utilisation))
                 } else {
-                    String::new()
+                    Phrase::new()
                 };
                 let sheds = if utilisation <= 1.0 { ", above its threshold for shedding" } else { &rates };
-                format!("{id} runs at {} of its capacity{sheds}", whole_percent(utilisation))
+                phrase!("{id} runs at {} of its capacity{sheds}", whole_percent(utilisation))
             }
             Cause::Gate { gate, passage, per_s: rate, ms, stall, .. } => {
                 let Passage { need, supply, .. } = passage;
                 let (subject, has) = match self.edge {
-                    Some(edge) => (format!("{id} calls {} at {}", to(edge), per_s(rate)), "the pool"),
-                    None => (format!("{id} gets {}", per_s(rate)), id),
+                    Some(edge) => (phrase!("{id} calls {} at {}", to(edge), per_s(rate)), Phrase::from("the pool")),
+                    None => (phrase!("{id} gets {}", per_s(rate)), Phrase::of(id)),
                 };
                 let (noun, limit) = (gate.noun, if gate.at.kind == "limiter" { "limiter" } else { "quota" });
                 let stall = stall.filter(|stall| stall.edge != usize::MAX && !self.is_chance);
                 let has_other_work =
                     stall.is_some_and(|stall| need.ceil() > (rate * stall.share * stall.ms / 1000.0).ceil());
                 let (calls, ms) = match stall {
-                    Some(stall) => (
-                        format!("{} to {}", per_s(rate * stall.share).replace("/s", " calls/s"), to(stall.edge)),
+                    Some(stall) if awaited.is_some() => (
+                        phrase!("{} requests/s that need {}", amount(rate * stall.share), awaited.unwrap_or(id)),
                         stall.ms,
                     ),
-                    None => (per_s(rate).replace("/s", " requests/s"), ms),
+                    Some(stall) => (
+                        phrase!("{} to {}", per_s(rate * stall.share).replace("/s", " calls/s"), to(stall.edge)),
+                        stall.ms,
+                    ),
+                    None => (per_s(rate).replace("/s", " requests/s").into(), ms),
                 };
                 match gate.unit {
-                    Unit::PerSecond => format!("{subject}, and its {limit} admits {}", per_s(supply)),
-                    Unit::Measured(_) => format!("{id} needs {} {noun}, and has {}", amount(need), amount(supply)),
+                    Unit::PerSecond => phrase!("{subject}, and its {limit} admits {}", per_s(supply)),
+                    Unit::Measured(_) => phrase!("{id} needs {} {noun}, and has {}", amount(need), amount(supply)),
                     _ if need.is_infinite() => {
-                        format!("{calls} wait without a timeout, and take all {} {noun} of {has}", amount(supply))
+                        phrase!("{calls} wait without a timeout, and take all {} {noun} of {has}", amount(supply))
                     }
-                    _ if self.is_chance => format!(
+                    _ if self.is_chance => phrase!(
                         "{calls} keep {} of the {} {noun} of {has} busy, and {} find none free, which fails them unless they can wait",
                         amount(need),
                         amount(supply),
                         percent(self.lost)
                     ),
-                    _ if has_other_work => format!(
+                    _ if has_other_work => phrase!(
                         "{calls} wait {} each; with its other work, {has} needs {} {noun} and has {}",
                         show_wait(ms),
                         amount(need.ceil()),
                         amount(supply)
                     ),
-                    _ => format!(
+                    _ => phrase!(
                         "{calls} wait {} each and need {} {noun}; {has} has {}",
                         show_wait(ms),
                         amount(need.ceil()),
@@ -205,24 +246,24 @@ impl Limit {
                 }
             }
             Cause::Ceiling { ceiling, per_s: rate } => {
-                let unit = if ceiling.unit.is_empty() { String::new() } else { format!("{} of ", ceiling.unit) };
-                let counts = if ceiling.counts.is_empty() { String::new() } else { format!(" of {}", ceiling.counts) };
-                format!("{unit}{id} gets {}{counts}, and handles {}", per_s(rate), per_s(ceiling.per_s))
+                let unit = if ceiling.unit.is_empty() { Phrase::new() } else { phrase!("{} of ", ceiling.unit) };
+                let counts = if ceiling.counts.is_empty() { Phrase::new() } else { phrase!(" of {}", ceiling.counts) };
+                phrase!("{unit}{id} gets {}{counts}, and handles {}", per_s(rate), per_s(ceiling.per_s))
             }
             Cause::TooLate { stall, ms, timeout } => {
                 let slow = callee_of(w, stall.edge).or(self.edge.and_then(|edge| callee_of(w, edge)));
                 let time = if stall.ms.is_finite() {
-                    format!("makes a request take {}", show_wait(ms))
+                    phrase!("makes a request take {}", show_wait(ms))
                 } else {
-                    "has no timeout".to_owned()
+                    phrase!("has no timeout")
                 };
-                format!("a call to {} {time}, but {}", slow.as_ref().map_or(id, name), waiter(timeout))
+                phrase!("a call to {} {time}, but {}", slow.as_ref().map_or(id, FieldRef::name), waiter(timeout))
             }
             Cause::Timeouts { ms, timeout } => {
                 let slow = self.edge.map_or(id, to);
                 let mean =
-                    if ms > 0.0 { format!("{slow} takes {} on average, but ", show_ms(ms)) } else { String::new() };
-                format!("{mean}{}, so {} of the calls to {slow} time out", waiter(timeout), percent(self.lost))
+                    if ms > 0.0 { phrase!("{slow} takes {} on average, but ", show_ms(ms)) } else { Phrase::new() };
+                phrase!("{mean}{}, so {} of the calls to {slow} time out", waiter(timeout), percent(self.lost))
             }
         }
     }
@@ -290,8 +331,20 @@ impl Limit {
                 t.wait_for(slow.field("latency.p50"));
             }
         }
+        let overuse = match self.cause {
+            Cause::Gate { passage, .. } if !self.is_chance => Some(passage.need / passage.supply),
+            _ => None,
+        };
         let is_outage = !self.is_chance && !matches!(self.cause, Cause::Timeouts { .. });
-        Harm { at, text: format!("{}, {}", world.opening(), self.text(w)), field, is_outage, trace: t }
+        Harm {
+            at,
+            text: phrase!("{}, {}", world.opening(), self.text(w)),
+            field,
+            lacks: self.lacks(),
+            overuse,
+            is_outage,
+            trace: t,
+        }
     }
 }
 
@@ -299,7 +352,7 @@ impl Limit {
 pub(crate) fn load_inputs(w: &System<'_>, part: usize, t: &mut Provenance) {
     let model = Model::of(w);
     for source in model.sources.iter().filter(|source| source.reaches[part] && source.per_s > 0.0) {
-        let id = source.at.id.map_or("", |id| id.text());
+        let id = source.at.name();
         match w.workload(id).filter(|_| source.is_workload()) {
             Some(x) => t.take(if x.stated().rate_peak().is_some() { x.rate_peak() } else { x.rate_avg() }),
             None => w.queue(id).and_then(|q| t.take(q.rate_in())),
@@ -309,7 +362,7 @@ pub(crate) fn load_inputs(w: &System<'_>, part: usize, t: &mut Provenance) {
         load.trace.deciding().iter().filter(|input| input.at.kind == "cache").for_each(|input| t.wait_for(input.at));
     } else {
         for link in model.links.iter().filter(|link| link.edge.to == part) {
-            let caches = link.caches.iter().filter_map(|cache| w.cache(name(&model.at[*cache])));
+            let caches = link.caches.iter().filter_map(|cache| w.cache(model.at[*cache].name()));
             let uncounted = link.edge.call.and_then(|number| w.call_at(number)?.uncounted_cache());
             let unstated = caches.filter(|c| c.stated().hit_ratio().is_none()).map(|c| c.at.field("hit_ratio"));
             unstated.chain(uncounted).for_each(|field| t.wait_for(field));

@@ -4,6 +4,7 @@
 //! [`served`]. It calculates a steady state from stated values, and never simulates. An input that is not stated gets its
 //! most favourable value, and is reported as a doubt where another value could decide.
 
+mod causes;
 mod fields;
 mod gate;
 mod interruption;
@@ -20,6 +21,7 @@ mod walk;
 mod world;
 mod writes;
 
+pub(crate) use causes::{Culprit, Lacking};
 pub(crate) use fields::unread;
 pub(crate) use gate::{Gate, Unit, busy_for, slots_for};
 pub(crate) use interruption::{misdirected, misdirected_below, rediscovery, steering_ms, unnoticed_ms};
@@ -48,6 +50,8 @@ pub(crate) struct Requests {
     pub least_good: f64,
     /// The share that waits for a slow part, and for how long, ms.
     pub stalled: (f64, f64),
+    /// The part of that time in which they wait, ms.
+    pub stall_ms: f64,
     /// The share of those for which that part responds well in the end.
     pub stalled_good: f64,
 }
@@ -133,7 +137,12 @@ pub(crate) fn served(w: &System<'_>, world: &World) -> Served {
     walk::walk(Model::of(w), State::new(w, world), world.load, Some(healthy(w)))
 }
 
-/// The same at the peak without a failure.
+/// The parts that are left in a world, before any request is followed.
+pub(crate) fn state(w: &System<'_>, world: &World) -> State {
+    State::new(w, world)
+}
+
+/// The requests that are served at the peak, without a failure.
 pub(crate) fn healthy<'a>(w: &'a System<'_>) -> &'a Served {
     w.memo.healthy.get_or_init(|| walk::walk(Model::of(w), State::new(w, &World::default()), 1.0, None))
 }

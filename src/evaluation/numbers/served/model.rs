@@ -54,6 +54,8 @@ pub(super) struct Part {
     /// For a queue or a cache, the dataset that holds its contents.
     pub held_by: Option<usize>,
     pub holds_others: bool,
+    /// For a dataset, the one at which its leader renews its lease.
+    pub coordinator: Option<usize>,
     /// For a queue, whether it is a further consumer group, whose messages its dataset has already.
     pub is_further_group: bool,
     /// For a dataset, the times that a read and a write wait for replicas in other regions.
@@ -208,6 +210,13 @@ impl Model {
         &self.parts[part].gates
     }
 
+    /// The smallest number of requests that any part which users need can have in flight.
+    pub fn fewest_slots(&self) -> Option<f64> {
+        let needed = self.parts.iter().zip(&self.is_needed).filter(|(_, is_needed)| **is_needed);
+        let gates = needed.flat_map(|(part, _)| &part.gates).filter(|gate| gate.counts_time());
+        gates.map(|gate| gate.size * gate.copies.least.max(1.0)).reduce(f64::min)
+    }
+
     /// The limiters and the pool of an edge.
     pub fn gates_of_edge(&self, edge: usize) -> &[Gate] {
         &self.links[edge].policy.gates
@@ -275,6 +284,13 @@ impl Model {
         1.0 + self.parts[part].imbalance
     }
 
+    /// Whether a part that users need waits for the calls to another.
+    pub fn is_waited_for(&self, part: usize) -> bool {
+        self.links
+            .iter()
+            .any(|link| link.edge.to == part && link.edge.kind == EdgeKind::Waits && self.is_needed[link.edge.from])
+    }
+
     /// Whether a caller waits for a part.
     pub fn is_awaited(&self, part: usize) -> bool {
         self.parts[part].room.requests > 0.0
@@ -283,6 +299,11 @@ impl Model {
     /// The dataset that holds the contents of a queue or a cache.
     pub fn holder(&self, part: usize) -> Option<usize> {
         self.parts[part].held_by
+    }
+
+    /// The dataset at which the leader of a dataset renews its lease.
+    pub fn coordinator(&self, part: usize) -> Option<usize> {
+        self.parts[part].coordinator
     }
 
     /// Whether a queue is a further consumer group, whose messages its dataset has already.
@@ -306,7 +327,7 @@ impl Model {
 }
 
 fn part(w: &System<'_>, at: &FieldRef) -> Part {
-    let (network, id) = (w.network(), at.id.map_or("", |id| id.text()));
+    let (network, id) = (w.network(), at.name());
     let found = match at.kind {
         "service" => w.service(id).map(|s| of_service(&s)),
         "dataset" => w.dataset(id).map(|d| {
@@ -320,6 +341,7 @@ fn part(w: &System<'_>, at: &FieldRef) -> Part {
                 room,
                 quorum_ms: quorum_ms(&d, &[]),
                 unstated_mix,
+                coordinator: coordinator_of(&d).and_then(|other| network.part(&other.at)),
                 ..own.unwrap_or_default()
             }
         }),
@@ -341,6 +363,20 @@ fn part(w: &System<'_>, at: &FieldRef) -> Part {
         }),
     };
     found.unwrap_or_default()
+}
+
+/// No field names the coordinator of a store, so it is known only where the brief has a single one. The leaders of a
+/// broker hold no lease there, and go on without it.
+fn coordinator_of<'a>(d: &DatasetView<'a>) -> Option<DatasetView<'a>> {
+    let is_broker = d.is_broker() || d.stated().product().is_some_and(StoreProduct::carries_messages);
+    if is_broker || d.is_opaque() || d.replication().failover_arbiter().value != Some(Arbiter::Coordinator) {
+        return None;
+    }
+    let is_coordinator = |other: &DatasetView<'_>| {
+        other.at != d.at && other.stated().product().is_some_and(|own| own.kind() == catalogue::Kind::Coordination)
+    };
+    let mut all = d.system().datasets().filter(is_coordinator).collect_vec();
+    if all.len() == 1 { all.pop() } else { None }
 }
 
 fn percentiles(latency: Option<&Latency>) -> Vec<(f64, f64)> {
@@ -491,7 +527,7 @@ fn bound_by_callers(parts: &mut [Part], links: &[Link], sources: &[Source]) {
 fn link(w: &System<'_>, network: &Network, edge: Edge) -> Link {
     let mut policy =
         edge.call.and_then(|number| w.call_at(number)).map_or_else(Policy::default, |call| Policy::of(&call));
-    let (to, id) = (network.parts[edge.to], network.parts[edge.to].id.map_or("", |id| id.text()));
+    let (to, id) = (network.parts[edge.to], network.parts[edge.to].name());
     policy.is_optional |= match to.kind {
         "dataset" => edge.call.is_none() && w.dataset(id).is_some_and(|d| d.is_cache()),
         // These take a message within the process or the transaction of the sender.

@@ -94,7 +94,9 @@ impl Reply {
                 self.stall.add_in_turn(long, short);
             }
         } else if short.share > 0.0 {
-            self.add_time(short.share * short.ms, in_turn);
+            // Beside the long one, it delays only the other requests.
+            let delayed = if in_turn { short.share } else { short.share * (1.0 - long.share.min(1.0)) };
+            self.add_time(delayed * short.ms, in_turn);
         }
     }
 

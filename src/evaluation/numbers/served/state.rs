@@ -80,6 +80,8 @@ pub(crate) struct State {
     pub abandoned: Vec<Part>,
     /// A part that they need and that side lacks.
     pub one_sided: Option<usize>,
+    /// The datasets that take no writes without their coordinator.
+    pub demoted: Vec<usize>,
 }
 
 pub(super) const HEALTHY: Condition = Condition {
@@ -199,13 +201,13 @@ fn struck(d: &DatasetView<'_>, world: &World) -> Option<(Event, Outcome)> {
         match left.filter(|left| left.has_no_spare() || machines == 1) {
             Some(left) if left.has_no_spare() => {
                 let text =
-                    format!("{} keeps {} of {} replicas, and cannot lose another", d.id, left.left(), left.total());
+                    phrase!("{} keeps {} of {} replicas, and cannot lose another", d.id, left.left(), left.total());
                 outcome.writes = Writes::Stop { text, field: "replication.n", lack: Lack::Quorum };
             }
             Some(left) => outcome.left = Some(((left.left() as u64).saturating_sub(1), left.total() as u64)),
             None => {
                 outcome.writes =
-                    Writes::Uncovered(format!("no method covers a place and a machine of {} at once", d.id));
+                    Writes::Uncovered(phrase!("no method covers a place and a machine of {} at once", d.id));
             }
         }
     }
@@ -270,6 +272,7 @@ impl State {
         for (condition, at) in own.conditions.iter_mut().zip(&network.parts) {
             condition.is_silent = condition.stop.is_some() && !world.down.contains(at);
         }
+        own.demote_leaders(model, world);
         own.pass_on(model);
         own
     }
@@ -351,6 +354,18 @@ impl State {
         let chosen = usize::from(cost(1) < cost(0));
         self.one_sided = missing(&sides[1 - chosen], &model.is_needed).first().copied();
         (self.conditions, self.abandoned) = (std::mem::take(&mut sides[chosen]), lost[chosen].clone());
+    }
+
+    /// A leader that cannot renew its lease steps down. For a lost place, the outcome of its dataset says so.
+    fn demote_leaders(&mut self, model: &Model, world: &World) {
+        for part in 0..self.conditions.len() {
+            let Some(coordinator) = model.coordinator(part) else { continue };
+            let hangs = self.conditions[coordinator].slow == Some(Slowdown::Hang);
+            if hangs || world.down.contains(&model.at[coordinator]) {
+                self.conditions[part].only_reads = true;
+                self.demoted.push(part);
+            }
+        }
     }
 
     /// Queues and caches share the fate of their datasets, and a service that of the parts which its probes need.

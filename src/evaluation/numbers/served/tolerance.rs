@@ -1,5 +1,6 @@
 //! Holds the worlds of each tolerated failure against its stance. The result is the evidence for that promise.
 
+use super::causes::{Lacking, NONE};
 use super::limit::{Cause, Harm, Limit};
 use super::model::{Link, Model};
 use super::state::{instance_inputs, is_own};
@@ -12,22 +13,21 @@ use crate::evaluation::numbers::outcome::Event;
 use crate::evaluation::numbers::prelude::*;
 use crate::model::system::admitted::exceeds;
 use crate::model::system::callees::EdgeKind;
+use crate::order::Order;
+use crate::text::count;
 use crate::text::number::whole_percent;
-use crate::text::{count, some_of};
-
-/// A smaller share of good requests counts as none.
-const NONE: f64 = 1e-3;
 
 /// The result of all worlds of one failure.
 #[derive(Debug, Default)]
 pub(crate) struct Tolerance {
+    /// The proven ones first, and among those the deepest cause.
     pub harms: Vec<Harm>,
     /// Why a part could not be judged.
-    pub uncovered: Option<String>,
+    pub uncovered: Option<Phrase>,
     /// The inputs of the parts that go on.
     pub trace: Provenance,
     /// The worlds, for a sentence: "without any one of 3 zones".
-    worlds: String,
+    worlds: Phrase,
     /// The dataset with the smallest share of its replicas left, with those left and their total.
     fewest: Option<(Id, u64, u64)>,
     /// A product that goes on by the guarantee of its provider.
@@ -35,37 +35,38 @@ pub(crate) struct Tolerance {
     /// A dataset whose writes stop, which the stance allows, and whether its reads go on.
     pub(super) only_reads: Option<(Id, bool)>,
     /// The longest failover that users notice and that an RTO accepts, in words and in ms.
-    pub(super) accepted_pause: Option<(String, f64)>,
+    pub(super) accepted_pause: Option<(Phrase, f64)>,
     /// The service with the highest utilisation afterwards.
     busiest: Option<(Id, f64)>,
     /// The lowest share of good requests, with its workload where there are several.
     least_good: Option<(f64, Option<Id>)>,
     /// The queues in which messages wait.
-    backlogs: indexmap::IndexSet<String>,
+    backlogs: indexmap::IndexSet<Phrase>,
     /// Whether the brief has a part that the failure affects.
     pub has_parts: bool,
 }
 
 impl Tolerance {
     /// "without any one of 3 zones, orders keeps 2 of 3 replicas and gateway runs at 45%".
-    pub fn evidence(&self) -> String {
-        let data = self.fewest.map(|(id, left, all)| format!("{id} keeps {left} of {}", count(all, "replica")));
+    pub fn evidence(&self) -> Phrase {
+        let data = self.fewest.map(|(id, left, all)| phrase!("{id} keeps {left} of {}", count(all, "replica")));
         let hosted = self
             .hosted
             .filter(|_| self.only_reads.is_none())
-            .map(|title| format!("{title} goes on as its provider documents"));
-        let load = self.busiest.map(|(id, used)| format!("{id} runs at {}", whole_percent(used)));
+            .map(|title| phrase!("{title} goes on as its provider documents"));
+        let load = self.busiest.map(|(id, used)| phrase!("{id} runs at {}", whole_percent(used)));
         let degraded = self.least_good.filter(|(good, _)| *good < 1.0 - super::BY_CHANCE && self.only_reads.is_none());
         let failing = degraded.map(|(good, workload)| {
-            let of = workload.map(|id| format!(" of {id}")).unwrap_or_default();
-            format!("{} of the requests{of} fail", whole_percent(1.0 - good))
+            let of = workload.map(|id| phrase!(" of {id}")).unwrap_or_default();
+            phrase!("{} of the requests{of} fail", whole_percent(1.0 - good))
         });
-        let waiting = (!self.backlogs.is_empty()).then(|| format!("messages wait in {}", some_of(&self.backlogs, 3)));
-        let facts: Vec<String> = data.or(hosted).into_iter().chain(load).chain(failing).chain(waiting).collect_vec();
+        let waiting =
+            (!self.backlogs.is_empty()).then(|| phrase!("messages wait in {}", Phrase::some_of(&self.backlogs, 3)));
+        let facts: Vec<Phrase> = data.or(hosted).into_iter().chain(load).chain(failing).chain(waiting).collect_vec();
         let facts =
-            if facts.is_empty() { "every request gets a response".to_owned() } else { crate::text::join(facts, "and") };
-        let reads = self.only_reads.map_or_else(String::new, |(id, reads)| {
-            format!(
+            if facts.is_empty() { phrase!("every request gets a response") } else { Phrase::join(facts, "and") };
+        let reads = self.only_reads.map_or_else(Phrase::new, |(id, reads)| {
+            phrase!(
                 "; {} {id} can stop",
                 if reads { "writes to" } else { "until a replica is promoted, all requests to" }
             )
@@ -73,14 +74,12 @@ impl Tolerance {
         let pause = self
             .accepted_pause
             .as_ref()
-            .map_or_else(String::new, |(words, _)| format!("; {words}, which its RTO allows"));
-        format!("{}, {facts}{reads}{pause}", self.worlds)
+            .map_or_else(Phrase::new, |(words, _)| phrase!("; {words}, which its RTO allows"));
+        phrase!("{}, {facts}{reads}{pause}", self.worlds)
     }
 
     pub(super) fn keep_fewest(&mut self, id: Id, left: u64, all: u64) {
-        if left < all
-            && self.fewest.is_none_or(|(other, least, of)| (left * of, id.text()) < (least * all, other.text()))
-        {
+        if left < all && self.fewest.is_none_or(|(_, least, of)| left * of < least * all) {
             self.fewest = Some((id, left, all));
         }
     }
@@ -94,6 +93,13 @@ pub(crate) fn tolerance<'a>(failure: &FailureView<'a>) -> Option<&'a Tolerance> 
     let w = failure.system();
     let all = w.memo.tolerance.get_or_init(|| w.failures().map(|f| judged(&f)).collect_vec());
     all[w.stated().failure().get_index_of(failure.id)?].as_ref()
+}
+
+/// Why a dataset takes no writes without its coordinator.
+pub(crate) fn demotion(w: &System<'_>, part: usize) -> Phrase {
+    let parts = &w.network().parts;
+    let coordinator = Model::of(w).coordinator(part).map_or(Name::NONE, |other| parts[other].name());
+    phrase!("the leader of {} cannot renew its lease at {coordinator}, and stops taking writes", parts[part].name())
 }
 
 /// One failure while its worlds are judged.
@@ -125,6 +131,7 @@ fn judged(failure: &FailureView<'_>) -> Option<Tolerance> {
         trial.limits(world, &result);
         trial.services(world, &result);
         trial.dependencies(world, &result);
+        trial.demoted(world, &result);
         result.backlogs.iter().for_each(|backlog| trial.backlog(world, backlog));
         for struck in &result.state.datasets {
             let Some(d) = w.network().parts[struck.part].id.and_then(|id| w.dataset(&id)) else { continue };
@@ -137,7 +144,7 @@ fn judged(failure: &FailureView<'_>) -> Option<Tolerance> {
             if let Some((used, (left, all))) =
                 used.zip(struck.outcome.left).filter(|(used, (left, all))| used * *all as f64 > *left as f64)
             {
-                let text = format!(
+                let text = phrase!(
                     "{} runs at {} with {all} replicas, and its capacity with {left} is not known",
                     d.id,
                     whole_percent(used)
@@ -156,11 +163,12 @@ fn judged(failure: &FailureView<'_>) -> Option<Tolerance> {
     trial.is_one_reading = false;
     trial.brokers_and_locks(&worlds);
     let mut out = trial.out;
+    out.harms.order_by_key(|harm| (!harm.trace.is_proven(), harm.lacks));
     if let Some(field) = unread(w, &|part| Model::of(w).is_needed[part]) {
-        out.uncovered.get_or_insert_with(|| format!("its calculation leaves out {field}"));
+        out.uncovered.get_or_insert_with(|| phrase!("its calculation leaves out {field}"));
     }
     if !w.graph.cycle.is_empty() {
-        out.uncovered.get_or_insert_with(|| format!("the calls form a cycle: {}", w.graph.cycle_text()));
+        out.uncovered.get_or_insert_with(|| phrase!("the calls form a cycle: {}", w.graph.cycle_text()));
     }
     Some(out)
 }
@@ -173,7 +181,7 @@ impl Trial<'_> {
     /// Keeps one harm for each part: the first that is proven, else the first.
     pub fn add(&mut self, mut harm: Harm) {
         if self.is_one_reading {
-            let text = format!("if the machines that fail with it are elsewhere: {}", harm.text);
+            let text = phrase!("if the machines that fail with it are elsewhere: {}", harm.text);
             self.out.uncovered.get_or_insert(text);
             return;
         }
@@ -199,7 +207,7 @@ impl Trial<'_> {
             }
             _ => {}
         }
-        let rank = |harm: &Harm| (!harm.trace.is_proven(), !harm.is_outage);
+        let rank = |harm: &Harm| (!harm.trace.is_proven(), !harm.is_outage, harm.lacks);
         let place = *self.harmed.entry(harm.at).or_insert(self.out.harms.len());
         match self.out.harms.get_mut(place) {
             Some(known) if rank(&harm) < rank(known) => *known = harm,
@@ -234,18 +242,7 @@ impl Trial<'_> {
                     .zip(&model.is_needed)
                     .all(|(own, is_needed)| own.is_working() || !is_needed)
         };
-        // More threads or instances do not help requests that all wait for a lost part, or retry because of it.
-        let is_lost = |part: usize| result.state.conditions[part].is_silent;
-        let fails_anyway =
-            |own: usize| serves_none(own) && (0..parts.len()).any(|part| is_lost(part) && model.is_needed[part]);
-        let is_symptom = |limit: &Limit| match limit.cause {
-            Cause::Gate { stall: Some(stall), is_moot: true, .. } => {
-                w.network().edges.get(stall.edge).is_some_and(|edge| is_lost(edge.to) || fails_anyway(limit.part))
-            }
-            Cause::Capacity { has_retries: true, .. } => fails_anyway(limit.part),
-            _ => false,
-        };
-        for limit in result.deciding().into_iter().filter(|limit| !is_symptom(limit)) {
+        for limit in &result.causes(w, world) {
             // A degraded service may fail the requests that need a failed part, and those that it rejects to serve others.
             let helps = limit.is_controlled() && !(limit.is_full_pool() && serves_none(limit.part) || starves(limit));
             let is_expected = world.names(&parts[limit.part]) || limit.is_chance || helps;
@@ -255,16 +252,16 @@ impl Trial<'_> {
                     .is_some_and(|place| self.out.harms[*place].is_outage && self.out.harms[*place].trace.is_proven())
             };
             if !limit.is_of_load() && !matches!(limit.cause, Cause::Stopped(_)) && is_usual(limit) {
-                self.out.uncovered.get_or_insert_with(|| format!("even without a failure, {}", limit.text(w)));
+                self.out.uncovered.get_or_insert_with(|| phrase!("even without a failure, {}", limit.text(w)));
             } else if !(self.is_degraded && is_expected || is_known()) {
                 let (mut harm, text) = (limit.harm(w, world), limit.text(w));
                 if healthy(w).deciding().iter().any(|own| own.part == limit.part && own.text(w) == text) {
-                    harm.text = format!("even without a failure, {text}");
+                    harm.text = phrase!("even without a failure, {text}");
                 } else if limit.is_of_load()
                     && let Some((_, cache)) =
                         behind_lost_caches(w, world, &result.state).iter().find(|(at, _)| *at == harm.at)
                 {
-                    harm.text += &format!(" (the cache {cache} is lost too)");
+                    harm.text += &phrase!(" (the cache {cache} is lost too)");
                 }
                 self.add(harm);
             }
@@ -339,13 +336,13 @@ impl Trial<'_> {
             return;
         }
         let (share, time) = (whole_percent(lost), show_ms(detect + steering));
-        let text = format!("{}, {share} of the requests go to lost instances of {} for {time}", world.opening(), s.id);
+        let text = phrase!("{}, {share} of the requests go to lost instances of {} for {time}", world.opening(), s.id);
         let field = if steering > detect {
             FieldRef::single("topology", "traffic_steering.ttl")
         } else {
             self.failure.at.field("detect")
         };
-        self.add(Harm { at: s.at, text, field, is_outage: false, trace });
+        self.add(Harm { at: s.at, text, field, lacks: Lacking::Failover, overuse: None, is_outage: false, trace });
     }
 
     /// The callers of the parts that are down or slow.
@@ -363,11 +360,11 @@ impl Trial<'_> {
         for (number, edge) in network.edges.iter().enumerate().filter(|(_, edge)| is_named(edge.to)) {
             self.out.has_parts = true;
             let (to, is_hard) = (network.parts[edge.to], model.is_needed[edge.from] && !model.is_optional(number));
-            let id = to.id.map_or("", |id| id.text());
+            let id = to.name();
             let Some(call) = edge.call.and_then(|number| w.call_at(number)).filter(|_| edge.kind == EdgeKind::Waits)
             else {
                 if is_hard && edge.kind == EdgeKind::Waits {
-                    self.out.uncovered.get_or_insert_with(|| format!("no call says how services go on without {id}"));
+                    self.out.uncovered.get_or_insert_with(|| phrase!("no call says how services go on without {id}"));
                 }
                 continue;
             };
@@ -381,12 +378,44 @@ impl Trial<'_> {
             if is_hard && (fails || is_unknown) && !is_accepted {
                 let mut trace = Provenance::new();
                 trace.take(call.critical());
-                let text = format!(
+                let text = phrase!(
                     "while {id} fails, so does every request{}",
                     if serves_none { "" } else { " that needs it" }
                 );
-                self.add(Harm { at: call.at, text, field: call.at.field("fallback"), is_outage: false, trace });
+                self.add(Harm {
+                    at: call.at,
+                    text,
+                    field: call.at.field("fallback"),
+                    lacks: Lacking::Availability,
+                    overuse: None,
+                    is_outage: false,
+                    trace,
+                });
             }
+        }
+    }
+
+    /// The stores that lose their leader with their coordinator.
+    fn demoted(&mut self, world: &World, result: &Served) {
+        let w = self.failure.system();
+        for part in &result.state.demoted {
+            let at = w.network().parts[*part];
+            self.out.has_parts = true;
+            if self.is_degraded {
+                self.out.only_reads = at.id.map(|id| (id, true));
+                continue;
+            }
+            let text = phrase!("{}, {}", world.opening(), demotion(w, *part));
+            let field = at.field("replication.failover.arbiter");
+            self.add(Harm {
+                at,
+                text,
+                field,
+                lacks: Lacking::Availability,
+                overuse: None,
+                is_outage: true,
+                trace: Provenance::new(),
+            });
         }
     }
 
@@ -404,15 +433,15 @@ impl Trial<'_> {
         let lasts = backlog.lasts(&q, &mut trace);
         let is_first = |ms: f64| length.as_ref().is_some_and(|own| ms < own.0) && lasts.is_none_or(|own| ms < own.1);
         if backlog.is_redelivered && q.dead_letter_ms().is_some_and(is_first) {
-            self.out.backlogs.insert(format!("the dead-letter queue of {}", q.id));
+            self.out.backlogs.insert(phrase!("the dead-letter queue of {}", q.id));
             // No field holds the retention of that queue, which is often the same.
             if let Some((outage, _)) = length.filter(|own| lasts.is_some_and(|(_, ms)| exceeds(own.0, ms))) {
-                let text = format!("the dead-letter queue of {} has to hold the messages of {}", q.id, show_ms(outage));
+                let text = phrase!("the dead-letter queue of {} has to hold the messages of {}", q.id, show_ms(outage));
                 self.out.uncovered.get_or_insert(text);
             }
             return;
         }
-        self.out.backlogs.insert(q.id.to_string());
+        self.out.backlogs.insert(Phrase::of(q.id));
         let Some((field, bridged)) = lasts else {
             if is_named && q.stated().max_age().is_none() {
                 self.out.trace.wait_for(q.at.field("max_age"));
@@ -429,8 +458,8 @@ impl Trial<'_> {
         }
         let (end, after) = (if field.field == "bound" { "is full" } else { "drops messages" }, show_ms(bridged));
         let text =
-            format!("{}, {} {end} after {after}, and the failure lasts {}", world.opening(), q.id, show_ms(outage));
-        self.add(Harm { at: q.at, text, field, is_outage: true, trace });
+            phrase!("{}, {} {end} after {after}, and the failure lasts {}", world.opening(), q.id, show_ms(outage));
+        self.add(Harm { at: q.at, text, field, lacks: Lacking::Time, overuse: None, is_outage: true, trace });
     }
 
     /// The replicas of brokers and locks are those of their datasets, which only a failure without a scope leaves open.

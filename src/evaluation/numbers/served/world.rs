@@ -62,24 +62,24 @@ impl World {
     }
 
     /// The start of a sentence on its effect: "without eu/a and at 2 times the peak".
-    pub fn opening(&self) -> String {
-        let name = |part: &FieldRef| part.id.map_or("", |id| id.text());
+    pub fn opening(&self) -> Phrase {
+        let name = |part: &FieldRef| part.name();
         let slow = self.slow.iter().map(|(part, how)| match how {
-            Slowdown::Factor(factor) => format!("while {} is {} times slower", name(part), show_short(*factor)),
-            Slowdown::Delay(ms) => format!("while {} is {} slower", name(part), show_ms(*ms)),
-            Slowdown::Hang => format!("while {} hangs", name(part)),
+            Slowdown::Factor(factor) => phrase!("while {} is {} times slower", name(part), show_short(*factor)),
+            Slowdown::Delay(ms) => phrase!("while {} is {} slower", name(part), show_ms(*ms)),
+            Slowdown::Hang => phrase!("while {} hangs", name(part)),
         });
-        let all: Vec<String> = (self.events.iter().map(|(event, _)| event.opening()))
-            .chain(self.down.iter().map(|part| format!("while {} is down", name(part))))
+        let all: Vec<Phrase> = (self.events.iter().map(|(event, _)| event.opening()))
+            .chain(self.down.iter().map(|part| phrase!("while {} is down", name(part))))
             .chain(slow)
-            .chain((self.load > 1.0).then(|| format!("at {} times the peak", show_short(self.load))))
+            .chain((self.load > 1.0).then(|| phrase!("at {} times the peak", show_short(self.load))))
             .collect_vec();
-        if all.is_empty() { "at the peak".to_owned() } else { crate::text::join(all, "and") }
+        if all.is_empty() { phrase!("at the peak") } else { Phrase::join(all, "and") }
     }
 
     /// The cases of a failure, each with the failures that are stated to come with it, and all cases in words. `None` for a
     /// mode in which nothing is lost, separated, slow or overloaded.
-    pub fn of(failure: &FailureView<'_>, t: &mut Provenance) -> Option<(Vec<Self>, String)> {
+    pub fn of(failure: &FailureView<'_>, t: &mut Provenance) -> Option<(Vec<Self>, Phrase)> {
         let (mut worlds, mut words) = Self::alone(failure, t)?;
         let lists = |a: &FailureView<'_>, b: &FailureView<'_>| {
             a.stated().correlated_with().elements().any(|own| own.id == *b.id)
@@ -106,13 +106,13 @@ impl World {
             if loses(&worlds, places) && loses(&more, machines) {
                 worlds.extend(both.into_iter().map(|own| Self { is_one_reading: true, ..own }));
             } else {
-                (worlds, words) = (both, format!("{words} and {also}"));
+                (worlds, words) = (both, phrase!("{words} and {also}"));
             }
         }
         Some((worlds, words))
     }
 
-    fn alone(failure: &FailureView<'_>, t: &mut Provenance) -> Option<(Vec<Self>, String)> {
+    fn alone(failure: &FailureView<'_>, t: &mut Provenance) -> Option<(Vec<Self>, Phrase)> {
         let (w, factor) = (failure.system(), failure.factor().filter(|factor| *factor > 1.0));
         let slowdown = match failure.stated().magnitude() {
             Some(Or::A(delay)) => Slowdown::Delay(delay.get()),
@@ -145,8 +145,8 @@ impl World {
         };
         let words = match &worlds[..] {
             [only] => only.opening(),
-            _ if together > 1 => format!("while any {together} dependencies fail"),
-            _ => "while any one dependency fails".to_owned(),
+            _ if together > 1 => phrase!("while any {together} dependencies fail"),
+            _ => phrase!("while any one dependency fails"),
         };
         Some((worlds, words))
     }

@@ -2,7 +2,7 @@
 
 use super::state::still_reads;
 use super::tolerance::Trial;
-use super::{Harm, World, unnoticed_ms};
+use super::{Harm, Lacking, World, unnoticed_ms};
 use crate::evaluation::numbers::outcome::{Event, Lack, Outcome, Writes, has_timers, pause_in_words};
 use crate::evaluation::numbers::prelude::*;
 
@@ -42,7 +42,7 @@ pub(super) fn judge(d: &DatasetView<'_>, world: &World, outcome: &Outcome, event
         }
         Writes::Stop { text, field, .. } => Some((text.clone(), *field, !is_cut)),
         Writes::ByHand => {
-            Some((format!("writes to {id} stop until a person promotes a replica"), "replication.failover.mode", false))
+            Some((phrase!("writes to {id} stop until a person promotes a replica"), "replication.failover.mode", false))
         }
         // An RTO states which interruption is accepted.
         Writes::AfterFailover
@@ -53,7 +53,7 @@ pub(super) fn judge(d: &DatasetView<'_>, world: &World, outcome: &Outcome, event
         {
             let noticed =
                 outcome.pause(d, &mut Provenance::new()).filter(|time| time.mean > unnoticed_ms(d.system(), &d.at));
-            noticed.map(|time| (format!("writes to {id} stop for up to {}", show_ms(time.longest)), "rto", false))
+            noticed.map(|time| (phrase!("writes to {id} stop for up to {}", show_ms(time.longest)), "rto", false))
         }
         Writes::AfterFailover
             if !is_degraded
@@ -70,7 +70,7 @@ pub(super) fn judge(d: &DatasetView<'_>, world: &World, outcome: &Outcome, event
                 _ => false,
             };
             let pause = outcome.shown_pause(d).map(|time| time.longest).filter(is_accepted);
-            let pause = pause.map(|ms| (format!("a failover of {id} takes {}", pause_in_words(d, ms)), ms));
+            let pause = pause.map(|ms| (phrase!("a failover of {id} takes {}", pause_in_words(d, ms)), ms));
             out.accepted_pause = out.accepted_pause.take().into_iter().chain(pause).max_by(|a, b| a.1.total_cmp(&b.1));
             None
         }
@@ -79,8 +79,10 @@ pub(super) fn judge(d: &DatasetView<'_>, world: &World, outcome: &Outcome, event
     let Some((text, field, is_outage)) = harm else { return out.trace.extend(&t) };
     trial.add(Harm {
         at: d.at,
-        text: format!("{}, {text}", world.opening()),
+        text: phrase!("{}, {text}", world.opening()),
         field: d.at.field(field),
+        lacks: if outcome.writes == Writes::AfterFailover { Lacking::Failover } else { Lacking::Availability },
+        overuse: None,
         is_outage,
         trace: t,
     });

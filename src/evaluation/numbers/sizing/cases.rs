@@ -40,15 +40,15 @@ pub(super) struct Case {
 }
 
 impl Case {
-    pub fn opening(&self) -> Option<String> {
+    pub fn opening(&self) -> Option<Phrase> {
         match (self.kind, &self.world.down[..]) {
             (Kind::Peak, _) => None,
             (Kind::Burst { workload, is_alone }, _) => {
                 let alone = if is_alone { " alone" } else { "" };
-                Some(format!("in a burst of {workload}{alone} to {} times its peak", show_short(self.world.load)))
+                Some(phrase!("in a burst of {workload}{alone} to {} times its peak", show_short(self.world.load)))
             }
-            (Kind::Cold, [cache]) => Some(format!("while {} is empty", cache.id?)),
-            (Kind::Cold, _) => Some("while the caches are empty".to_owned()),
+            (Kind::Cold, [cache]) => Some(phrase!("while {} is empty", cache.id?)),
+            (Kind::Cold, _) => Some(phrase!("while the caches are empty")),
             _ => Some(self.world.opening()),
         }
     }
@@ -213,10 +213,10 @@ impl<'a> Cases<'a> {
     }
 
     /// The remark for a load that includes the hits of the cache before an edge.
-    pub fn uncounted_cache(&self, edge: usize) -> Option<String> {
+    pub fn uncounted_cache(&self, edge: usize) -> Option<Phrase> {
         self.model.caches_of_edge(edge).first()?;
         let field = self.w.call_at(self.w.network().edges[edge].call?)?.uncounted_cache()?;
-        Some(format!("the cache {} counts as empty until its `{}` is stated", field.id?, field.field))
+        Some(phrase!("the cache {} counts as empty until its `{}` is stated", field.id?, field.field))
     }
 
     pub fn is_called(&self, part: usize) -> bool {

@@ -9,6 +9,8 @@ use crate::text::count;
 
 /// The terms of a sum that are written out.
 const NAMED: usize = 5;
+/// The share of its instances that a Deployment of Kubernetes adds in a rollout by default.
+const USUAL_SURGE: f64 = 0.25;
 
 pub(super) fn of_dataset(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Option<Row> {
     let (w, mut trace, mut pools, mut doubt) = (cases.w, Provenance::new(), Vec::new(), None);
@@ -21,7 +23,7 @@ pub(super) fn of_dataset(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) ->
         if let Some(pool) = call.as_ref().and_then(|call| call.connections(&mut trace)) {
             pools.push(pool);
         } else if doubt.is_none() {
-            let caller = cases.model.at(edge.from).id.map_or("", |id| id.text());
+            let caller = cases.model.at(edge.from).name();
             let implied = || FieldRef::entity("call", &format!("{caller}-{}", d.id).into());
             doubt = Some(call.map_or_else(implied, |call| call.at).field("max_concurrency"));
         }
@@ -43,8 +45,9 @@ pub(super) fn of_service(s: &ServiceView<'_>) -> Vec<Row> {
         let pools = Some(l.pools(&mut trace)).filter(|pools| !pools.is_empty())?;
         let (Or::A(each), copies) = (trace.take(l.limit())?, l.copies(&mut trace)?) else { return None };
         let has = Some(each as f64 * copies.most).filter(|has| has.is_finite());
-        let row =
-            Row::new(s.at, Resource::Connections, "connections of the pools", Measure::Count, l.at.field("limit"));
+        let is_descriptors = *l.stated().kind() == Some(ResourceLimitKind::Descriptors);
+        let subject = if is_descriptors { "descriptors of the pools" } else { "connections of the pools" };
+        let row = Row::new(s.at, Resource::Connections, subject, Measure::Count, l.at.field("limit"));
         Some(with_pools(Row { has, doubt: copies.open, trace, ..row }, &pools))
     };
     s.system().limits_of(s.id).filter_map(of_limit).collect_vec()
@@ -52,15 +55,15 @@ pub(super) fn of_service(s: &ServiceView<'_>) -> Vec<Row> {
 
 fn with_pools(mut row: Row, pools: &[Pool]) -> Row {
     if pools.is_empty() {
-        return Row { because: "instances x pool".to_owned(), ..row };
+        return Row { because: phrase!("instances x pool"), ..row };
     }
     let open: f64 = pools.iter().map(|pool| pool.size * pool.instances.least).sum();
     let need = open + pools.iter().map(|pool| pool.size * pool.surge.0).sum::<f64>();
     let running: f64 = pools.iter().map(|pool| pool.size * pool.running).sum();
-    let term = |pool: &Pool| format!("{} x {}", number(pool.instances.least + pool.surge.0), number(pool.size));
+    let term = |pool: &Pool| phrase!("{} x {}", number(pool.instances.least + pool.surge.0), number(pool.size));
     let sum = match pools.len() {
-        many if many > NAMED => format!("the sum of {many} calls"),
-        _ => pools.iter().map(term).collect_vec().join(" + "),
+        many if many > NAMED => phrase!("the sum of {many} calls"),
+        _ => pools.iter().map(term).joined(" + "),
     };
     for pool in pools {
         row.trace.extend(&pool.surge.1);
@@ -71,16 +74,23 @@ fn with_pools(mut row: Row, pools: &[Pool]) -> Row {
     {
         let because = match row.has.map(|has| ((has - need) / pool.size).floor() + 1.0) {
             Some(most) => {
-                format!("that allows {} with a pool of {}", count(number(most), "instance"), number(pool.size))
+                phrase!("that allows {} with a pool of {}", count(number(most), "instance"), number(pool.size))
             }
-            None => format!("instances x a pool of {}", number(pool.size)),
+            None => phrase!("instances x a pool of {}", number(pool.size)),
         };
         return Row { because, doubt, ..row };
+    }
+    let unstated = pools.iter().filter(|pool| pool.unstated_surge.is_some());
+    let in_rollout = need + unstated.map(|pool| pool.size * (USUAL_SURGE * pool.instances.least).ceil()).sum::<f64>();
+    let mut doubt = doubt;
+    if doubt.is_none() && row.has.is_some_and(|has| need <= has && in_rollout > has) {
+        doubt = pools.iter().find_map(|pool| pool.unstated_surge);
+        row.remarks.push(phrase!("{} if a rollout adds a quarter of the instances", number(in_rollout)));
     }
     Row {
         usual: Some(running),
         need: Some(need),
-        because: format!(
+        because: phrase!(
             "{}{} x pool: {sum}",
             if need > open { "during a rollout, " } else { "" },
             if open > running { "most instances" } else { "instances" }

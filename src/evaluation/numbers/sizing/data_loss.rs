@@ -14,19 +14,19 @@ pub(super) fn rows(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<R
     let writes =
         Some(cases.peak().parts[part].written).filter(|per_s| *per_s > 0.0 && cases.unstated_mix(part).is_none());
     let mean_share = (cases.mean.parts[part].written / cases.peak().parts[part].written).min(1.0);
-    let row = |subject: &'static str, ms: f64, cause: String, peak: Option<f64>| {
+    let row = |subject: &'static str, ms: f64, cause: Phrase, peak: Option<f64>| {
         let is_long = ms > PEAK_MS && cases.unstated_mean(part).is_none();
         let lost = peak.map(|peak| {
             let (per_s, which) = if is_long { (peak * mean_share, "on average") } else { (peak, "at the peak") };
             let all = Measure::Count.at_least(per_s * ms / 1000.0);
-            format!(" x {} writes/s {which} = {} writes", number(per_s), number(all))
+            phrase!(" x {} writes/s {which} = {} writes", number(per_s), number(all))
         });
         let mut row = Row::new(d.at, Resource::DataLoss, subject, Measure::Time, d.at.field("rpo"));
         if let Some(Or::A(rpo)) = *d.stated().rpo() {
             row.trace.take(d.rpo());
             row.has = Some(rpo.get());
         }
-        Row { need: Some(ms), because: format!("{cause} {}{}", show_ms(ms), lost.unwrap_or_default()), ..row }
+        Row { need: Some(ms), because: phrase!("{cause} {}{}", show_ms(ms), lost.unwrap_or_default()), ..row }
     };
     let struck = cases
         .all
@@ -57,7 +57,7 @@ pub(super) fn rows(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<R
             let mut own = row(
                 if is_forced { "data lost in a forced failover" } else { "data lost in a failover" },
                 ms,
-                format!("{}, the last", case.world.opening()),
+                phrase!("{}, the last", case.world.opening()),
                 writes.map(|per_s| per_s * share(case) / shards),
             );
             own.trace.extend(&struck.outcome.loss_inputs);
@@ -76,14 +76,14 @@ pub(super) fn rows(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<R
         let (cause, weight) =
             if is_expected { ("", Weight::Warning) } else { ("after a deletion by mistake, ", Weight::Advice) };
         let mut own =
-            row("data lost in a restore", interval.get(), format!("{cause}all since the last backup: up to"), writes);
+            row("data lost in a restore", interval.get(), phrase!("{cause}all since the last backup: up to"), writes);
         own.trace.take(d.backup_interval());
         let is_pitr = backup.is_some_and(|own| own.kind == Some(BackupKind::Pitr)) && own.is_exceeded();
-        own.remarks.extend(is_pitr.then(|| "`interval` is that of the archived log, not of base backups".to_owned()));
+        own.remarks.extend(is_pitr.then(|| phrase!("`interval` is that of the archived log, not of base backups")));
         let own = Row { weight, steps: vec![Step::Restore], ..own };
         match (of_region, d.backup_off_site().value) {
             (Some(case), Some(false)) => {
-                let because = format!("{}, no replica and no backup is left", case.world.opening());
+                let because = phrase!("{}, no replica and no backup is left", case.world.opening());
                 Row { need: Some(f64::INFINITY), because, ..own }
             }
             (Some(_), None) => Row { doubt: Some(d.backup_off_site().at), ..own },

@@ -90,7 +90,7 @@ pub(super) fn buffer_bursts(cases: &Cases<'_>, queue: usize, rows: &mut [Vec<Row
                 && row.by_failure.iter().all(|(_, need)| Some(*need) <= row.has);
             if slows_consumers && row.is_exceeded() {
                 (row.relief, row.weight) = (Some(Relief::Queue), Weight::Advice);
-                row.remarks.push("it handles the peak, so this only delays messages".to_owned());
+                row.remarks.push(phrase!("it handles the peak, so this only delays messages"));
             }
             if slows_consumers || holds_back && !row.is_exceeded() {
                 (row.runs_out_at, row.runs_out_in) = (at_peak, None);

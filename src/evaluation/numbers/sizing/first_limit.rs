@@ -4,7 +4,9 @@ use super::Subject;
 use super::cases::Cases;
 use super::measure::{Measure, YEAR_MS, number, time_left, to_digits};
 use super::row::{Resource, Row, Verdict, Weight};
+use crate::model::system::FieldRef;
 use crate::text::number::whole_percent;
+use crate::text::{Phrase, phrase};
 
 /// The time until the load is so many times today's, ms.
 fn time_to_grow(times: f64, growth: Option<f64>) -> Option<f64> {
@@ -12,7 +14,7 @@ fn time_to_grow(times: f64, growth: Option<f64>) -> Option<f64> {
 }
 
 /// A wait that is too long today comes before any limit that only growth reaches.
-pub(super) fn sentence(cases: &Cases<'_>, rows: &[Row]) -> Option<String> {
+pub(super) fn sentence(cases: &Cases<'_>, rows: &[Row]) -> Option<Phrase> {
     let is_short = |row: &&Row| row.verdict() == Verdict::Short && row.weight > Weight::Advice;
     let is_used_up = |row: &Row| {
         row.runs_out_at.is_some_and(|times| times < 1.0) || matches!(row.resource, Resource::Disk | Resource::Backlog)
@@ -22,11 +24,11 @@ pub(super) fn sentence(cases: &Cases<'_>, rows: &[Row]) -> Option<String> {
         return of_resources(cases, rows);
     };
     let [_, wait, _] = late.cells();
-    let today = format!("{} drains too slowly after a burst: messages wait {wait}.", late.name());
-    Some(today + &of_resources(cases, rows).map_or_else(String::new, |text| format!(" Other limits: {text}")))
+    let today = phrase!("{} drains too slowly after a burst: messages wait {wait}.", late.name());
+    Some(today + &of_resources(cases, rows).map_or_else(Phrase::new, |text| phrase!(" Other limits: {text}")))
 }
 
-fn of_resources(cases: &Cases<'_>, rows: &[Row]) -> Option<String> {
+fn of_resources(cases: &Cases<'_>, rows: &[Row]) -> Option<Phrase> {
     let least = |of: fn(&Row) -> Option<f64>| {
         rows.iter().filter_map(|row| Some((of(row)?, row))).min_by(|a, b| a.0.total_cmp(&b.0))
     };
@@ -45,7 +47,7 @@ fn of_resources(cases: &Cases<'_>, rows: &[Row]) -> Option<String> {
     };
     if let Some(row) = rows.iter().filter(is_full).find(is_first) {
         let content = if row.resource == Resource::Disk { "data".into() } else { row.subject };
-        return Some(format!("{} has no room for its {content}.", row.name()));
+        return Some(phrase!("{} has no room for its {content}.", row.name()));
     }
     let part = by_load.and_then(|(_, row)| cases.w.network().part(&row.at));
     let is_of_writes = by_load.is_some_and(|(_, row)| matches!(row.resource, Resource::Disk | Resource::Bandwidth));
@@ -53,7 +55,7 @@ fn of_resources(cases: &Cases<'_>, rows: &[Row]) -> Option<String> {
     let growth = parts.filter_map(|part| cases.growth(part, is_of_writes)).reduce(f64::max);
     let disk = |(ms, row): (f64, &Row)| {
         let condition = if row.full_in.is_none() { " if each write adds an item" } else { "" };
-        format!("{} fills its {} in {}{condition}", row.name(), row.medium, time_left(ms))
+        phrase!("{} fills its {} in {}{condition}", row.name(), row.medium, time_left(ms))
     };
     let text = match (by_load, least(|row| row.full_in.or(row.may_fill_in))) {
         (None, by_date) => disk(by_date?),
@@ -61,29 +63,42 @@ fn of_resources(cases: &Cases<'_>, rows: &[Row]) -> Option<String> {
             Some(ms) if by_date.0 >= ms => at_load(row, times, growth),
             Some(_) if by_date.1.full_in.is_some() => disk(by_date),
             None if by_date.1.is_risk => disk(by_date),
-            _ => format!("{}; {}", at_load(row, times, growth), disk(by_date)),
+            _ => phrase!("{}; {}", at_load(row, times, growth), disk(by_date)),
         },
         (Some((times, row)), _) => at_load(row, times, growth),
     };
     let is_open = |row: &Row| {
         row.has.is_none() && matches!(row.resource, Resource::Requests | Resource::RateLimit | Resource::Connections)
     };
-    Some(format!("{text}.{}", if rows.iter().any(is_open) { " Not all limits are stated." } else { "" }))
+    let suspect = by_load.and_then(|(_, row)| suspect_inputs(row)).unwrap_or_default();
+    Some(phrase!("{text}.{suspect}{}", if rows.iter().any(is_open) { " Not all limits are stated." } else { "" }))
 }
 
-fn at_load(row: &Row, times: f64, growth: Option<f64>) -> String {
+/// No running system exceeds a limit so many times at every peak.
+const IMPLAUSIBLE: f64 = 3.0;
+
+fn suspect_inputs(row: &Row) -> Option<Phrase> {
+    if !matches!(row.measure, Measure::Rate | Measure::Count) || row.usual? <= IMPLAUSIBLE * row.has? {
+        return None;
+    }
+    let mut fields: indexmap::IndexSet<FieldRef> = row.trace.inputs.iter().map(|input| input.at).collect();
+    fields.insert(row.field);
+    Some(phrase!(" With so large a gap, an input is probably wrong: check {}.", Phrase::listed(fields, 4)))
+}
+
+fn at_load(row: &Row, times: f64, growth: Option<f64>) -> Phrase {
     if row.resource == Resource::Connections && times < 1.0 {
         let [_, need, has] = row.cells();
-        return format!("{} first: its callers can open {need}, and it accepts {has}", shortage(row));
+        return phrase!("{} first: its callers can open {need}, and it accepts {has}", shortage(row));
     }
-    let case = row.runs_out_in.as_ref().map_or_else(String::new, |case| format!(" ({case})"));
+    let case = row.runs_out_in.as_ref().map_or_else(Phrase::new, |case| phrase!(" ({case})"));
     let load = if row.resource == Resource::Disk { "writes" } else { "peak" };
     let fleet = if row.resource == Resource::Connections { " if its callers grow with it" } else { "" };
     let date = time_to_grow(times, growth).zip(growth).map_or_else(String::new, |(ms, growth)| {
         format!(": in {} at a growth of {} a year", time_left(ms), whole_percent(growth))
     });
     let sooner = if row.doubt.is_some() && times >= 1.0 { " or sooner" } else { "" };
-    format!("{} first, {} today's {load}{sooner}{case}{fleet}{date}", shortage(row), multiple(times))
+    phrase!("{} first, {} today's {load}{sooner}{case}{fleet}{date}", shortage(row), multiple(times))
 }
 
 /// "at 2.4 times", rounded down.
@@ -98,23 +113,23 @@ fn multiple(times: f64) -> String {
 }
 
 /// "postgres runs out of connections".
-fn shortage(row: &Row) -> String {
+fn shortage(row: &Row) -> Phrase {
     let name = row.name();
     match (row.resource, row.subject) {
-        (Resource::Bandwidth, _) if name.is_empty() => "The link between regions is full".to_owned(),
-        (Resource::Delay, _) => format!("{name} reaches its limit on the wait after a burst"),
-        (Resource::Partition, _) => format!("{name} reaches the limit of one partition"),
-        (Resource::RateLimit, quota) if row.measure == Measure::Count => format!("{name} uses up its {quota}"),
+        (Resource::Bandwidth, _) if name.is_empty() => phrase!("The link between regions is full"),
+        (Resource::Delay, _) => phrase!("{name} reaches its limit on the wait after a burst"),
+        (Resource::Partition, _) => phrase!("{name} reaches the limit of one partition"),
+        (Resource::RateLimit, quota) if row.measure == Measure::Count => phrase!("{name} uses up its {quota}"),
         (Resource::RateLimit, Subject::Gate { callee: Some(callee), .. }) => {
-            format!("{name} reaches its rate limit for {callee}")
+            phrase!("{name} reaches its rate limit for {callee}")
         }
-        (Resource::RateLimit, units) if row.at.kind == "dataset" => format!("{name} reaches its quota of {units}"),
-        (Resource::RateLimit, _) => format!("{name} reaches its rate limit"),
-        (_, Subject::Gate { noun, callee: Some(callee), .. }) => format!("{name} fills its {noun} for {callee}"),
-        (_, Subject::Gate { .. }) if row.field.kind == "limiter" => format!("{name} reaches its concurrency limit"),
-        (_, Subject::Gate { noun, .. }) => format!("{name} runs out of {noun}"),
-        (Resource::Requests, _) => format!("{name} runs out of capacity"),
-        (Resource::Disk, _) => format!("{name} runs out of {}", row.medium),
-        (other, _) => format!("{name} runs out of {}", other.word()),
+        (Resource::RateLimit, units) if row.at.kind == "dataset" => phrase!("{name} reaches its quota of {units}"),
+        (Resource::RateLimit, _) => phrase!("{name} reaches its rate limit"),
+        (_, Subject::Gate { noun, callee: Some(callee), .. }) => phrase!("{name} fills its {noun} for {callee}"),
+        (_, Subject::Gate { .. }) if row.field.kind == "limiter" => phrase!("{name} reaches its concurrency limit"),
+        (_, Subject::Gate { noun, .. }) => phrase!("{name} runs out of {noun}"),
+        (Resource::Requests, _) => phrase!("{name} runs out of capacity"),
+        (Resource::Disk, _) => phrase!("{name} runs out of {}", row.medium),
+        (other, _) => phrase!("{name} runs out of {}", other.word()),
     }
 }

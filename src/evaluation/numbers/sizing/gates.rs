@@ -6,6 +6,7 @@ use super::measure::{Measure, number, rate};
 use super::row::{Relief, Resource, Row, Weight};
 use crate::evaluation::numbers::distance::{mean_trip_ms, trips_of};
 use crate::evaluation::numbers::prelude::*;
+use crate::evaluation::numbers::served::tolerance::tolerance;
 use crate::evaluation::numbers::served::{BY_CHANCE, Gate, Unit, busy_for, losses, slots_for, spread_reads};
 use crate::model::system::admitted::exceeds;
 use crate::model::system::consumers::Bottleneck;
@@ -83,8 +84,8 @@ pub(super) fn daily_quotas(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) 
             .map(|demand| edge.map_or(demand.parts[part].offered, |edge| demand.edges[edge].0));
         let (need, has) = (Some(86_400.0 * per_s).filter(|need| *need > 0.0)?, quota * l.copies(&mut trace)?.least);
         let bulk = super::drain::bulk_seconds(cases, part).map(|(seconds, queue)| (seconds * peak, queue));
-        let (more, named) = bulk.map_or((0.0, String::new()), |(calls, queue)| {
-            (calls, format!(" + {} for the bulk of {queue}", number(calls)))
+        let (more, named) = bulk.map_or((0.0, Phrase::new()), |(calls, queue)| {
+            (calls, phrase!(" + {} for the bulk of {queue}", number(calls)))
         });
         trace.take(l.limit());
         let unstated = cases.unstated_mean(part);
@@ -96,10 +97,10 @@ pub(super) fn daily_quotas(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) 
         Some(Row {
             need: Some(need + more),
             has: Some(has),
-            because: format!("{} x 1d at the {which} rate{named}", rate(per_s)),
+            because: phrase!("{} x 1d at the {which} rate{named}", rate(per_s)),
             by_failure: vec![(None, need + more)],
             runs_out_at: trace.is_proven().then_some((has - more).max(0.0) / need),
-            runs_out_in: bulk.map(|(_, queue)| format!("on a day with the bulk of {queue}")),
+            runs_out_in: bulk.map(|(_, queue)| phrase!("on a day with the bulk of {queue}")),
             trace,
             ..Row::new(s.at, Resource::RateLimit, subject, Measure::Count, l.at.field("limit"))
         })
@@ -210,18 +211,19 @@ impl Guard<'_> {
             row.runs_out_at = row.runs_out_at.map(|_| busy_for(gate.size) / each);
         }
         row.remarks.extend(is_raised.then(|| {
-            format!(
+            phrase!(
                 "the need adds a margin, so that under {} of random arrivals are rejected",
                 whole_percent(BY_CHANCE)
             )
         }));
-        row.remarks.extend(untimed.map(|_| "that is only the time of its calls".to_owned()));
+        row.remarks.extend(untimed.map(|_| phrase!("that is only the time of its calls")));
         row.remarks.extend(self.edge.and_then(|edge| cases.uncounted_cache(edge)));
         // More instances also open more connections, so a pool is raised instead.
         if gate.unit == Unit::Pool && self.edge.is_none() && self.is_each() && untimed.is_none() {
             row.count_instances(total / each);
         }
         self.autoscale(cases, &mut row);
+        self.add_waits_for_lost_parts(cases, &mut row);
         if self.edge.is_some_and(|edge| cases.model.is_optional(edge)) {
             (row.relief, row.weight, row.runs_out_at) = (Some(Relief::Fallback), Weight::Advice, None);
         } else if row.is_exceeded() && !cases.inboxes(self.part).is_empty() {
@@ -230,19 +232,40 @@ impl Guard<'_> {
         Some(row)
     }
 
+    /// The demand of a case takes lost parts to answer. Calls that wait for them can fill a gate that is large enough
+    /// for that, which the goal of the failure has found.
+    fn add_waits_for_lost_parts(&self, cases: &Cases<'_>, row: &mut Row) {
+        if row.is_exceeded() || row.has.is_none() || !self.gate.counts_time() {
+            return;
+        }
+        for failure in cases.w.failures() {
+            for harm in tolerance(&failure).iter().flat_map(|found| &found.harms) {
+                let Some(need) = harm.overuse.map(|times| times * self.gate.size) else { continue };
+                if harm.field == self.gate.at && harm.trace.is_proven() && need.is_finite() && Some(need) > row.need {
+                    row.need = Some(need);
+                    row.because = harm.text.clone();
+                    row.failure = Some(failure.at);
+                    row.by_failure.retain(|(known, _)| *known != Some(failure.at));
+                    row.by_failure.push((Some(failure.at), need));
+                    row.remarks.clear();
+                }
+            }
+        }
+    }
+
     /// Adds the effect of the instances that an autoscaler can start.
     fn autoscale(&self, cases: &Cases<'_>, row: &mut Row) {
         let (stated, running) = (self.s.stated(), self.running(cases, 1.0));
         let Some(most) = stated.max_replicas().filter(|most| Some(*most) > *stated.replicas()) else { return };
         if !self.is_stated && stated.replicas().is_none() {
             let (each, most) = (number((row.need.unwrap_or(0.0) / most as f64).ceil()), number(most as f64));
-            row.remarks.push(format!("that is {each} on each of at most {}", count(most, "instance")));
+            row.remarks.push(phrase!("that is {each} on each of at most {}", count(most, "instance")));
         } else if running < 1.0 {
             // It adds instances only if their utilisation reaches its target first.
             let is_relieved = |times: &f64| *times >= 1.0 && self.running(cases, *times) > running;
             row.runs_out_at = row.runs_out_at.map(|times| if is_relieved(&times) { times / running } else { times });
         } else if self.gate.copies.most == most as f64 && self.is_stated && !self.gate.is_measured() {
-            row.remarks.push("that counts `max_replicas`".to_owned());
+            row.remarks.push(phrase!("that counts `max_replicas`"));
         }
     }
 

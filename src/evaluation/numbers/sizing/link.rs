@@ -57,18 +57,18 @@ pub(super) fn row(cases: &Cases<'_>) -> Option<Row> {
     let worst = cases
         .worst(|case| is_linked(case).then(|| streams.iter().map(|(part, _, own)| sent(case, *part, own)).sum()))?;
     let terms = streams.iter().map(|(part, id, own)| match own {
-        Stream::Log(_) => format!("{} of the log of {id}", Measure::Bandwidth.show(sent(worst.case, *part, own))),
+        Stream::Log(_) => phrase!("{} of the log of {id}", Measure::Bandwidth.show(sent(worst.case, *part, own))),
         Stream::Items(size) => {
-            format!("{} writes/s x {}", number(worst.case.demand.parts[*part].written), bytes(*size))
+            phrase!("{} writes/s x {}", number(worst.case.demand.parts[*part].written), bytes(*size))
         }
     });
     let sum = match streams.len() {
-        many if many > NAMED => format!("the writes of {many} datasets"),
-        _ => terms.collect_vec().join(" + "),
+        many if many > NAMED => phrase!("the writes of {many} datasets"),
+        _ => terms.joined(" + "),
     };
     let has = w.topology().stated().region_bandwidth().map(Bandwidth::get);
     let is_two_way = w.datasets().any(|d| {
         d.replication().spans_regions() && d.replication().scheme().value.is_some_and(Scheme::is_multi_writer)
     });
-    Some(row.needing(worst, has, &format!("{sum}{}", if is_two_way { ", both directions together" } else { "" })))
+    Some(row.needing(worst, has, phrase!("{sum}{}", if is_two_way { ", both directions together" } else { "" })))
 }

@@ -13,6 +13,7 @@ mod link;
 mod measure;
 mod quotas;
 mod recovery;
+mod responses;
 mod row;
 mod services;
 mod storage;
@@ -32,7 +33,7 @@ use cases::Cases;
 pub(crate) const CAPACITY: &str = "capacity";
 
 /// The remark of a row that knows no size of an item.
-pub(crate) const ITEM_AS_REQUEST: &str = "an item is taken to be as large as a request";
+const ITEM_AS_REQUEST: &str = "an item is taken to be as large as a request";
 /// The note that goes with the table.
 pub(crate) const MINIMUMS: &str =
     "Needs are minimums at full utilisation, rounded up, without retries or catching up. Add headroom.";
@@ -42,7 +43,7 @@ pub(crate) struct Sizing {
     /// Those that fall short first, then in the order in which requests reach the parts.
     pub rows: Vec<Row>,
     /// "postgres runs out of connections first, at 2.4 times today's peak."
-    pub first_limit: Option<String>,
+    pub first_limit: Option<Phrase>,
     /// Those of the queues whose consumers have a known rate.
     pub outflows: Vec<backlog::Outflow>,
 }
@@ -62,11 +63,15 @@ impl Sizing {
             let flow = q.as_ref().and_then(|q| backlog::Flow::new(&cases, part, q, &by_part, &outflows));
             outflows.extend(flow.as_ref().and_then(backlog::Flow::outflow));
             let overrun = flow.as_ref().and_then(backlog::Flow::overrun);
+            let bulk_loads = flow.as_ref().map(backlog::Flow::bulk_loads).unwrap_or_default();
             by_part[part] = flow.map_or_else(Vec::new, |flow| flow.rows());
             if let Some((provider, remark)) = overrun
                 && let Some(row) = by_part[provider].iter_mut().find(|row| row.is_of_provider())
             {
                 row.remarks.push(remark);
+            }
+            for load in bulk_loads {
+                load.raise(&mut by_part);
             }
             drain::buffer_bursts(&cases, part, &mut by_part);
         }
@@ -88,9 +93,21 @@ impl Sizing {
             && !w.written().check.is_empty()
         {
             // A check can be reached sooner.
-            text.push_str(" This does not count the brief's own limits.");
+            *text += " This does not count the brief's own limits.";
         }
         Self { rows, first_limit, outflows }
+    }
+
+    /// The stated limit on the requests of a part that its usual peak uses most, with that utilisation.
+    pub fn fullest(&self, part: &FieldRef) -> Option<(f64, &Row)> {
+        let mut fullest: Option<(f64, &Row)> = None;
+        for row in self.rows.iter().filter(|row| row.at == *part && row.resource == Resource::Requests) {
+            let (Some(usual), Some(has)) = (row.usual, row.has) else { continue };
+            if has > 0.0 && fullest.is_none_or(|(most, _)| usual / has > most) {
+                fullest = Some((usual / has, row));
+            }
+        }
+        fullest
     }
 
     /// The rows that fall short or are a risk, for some resources.
@@ -101,13 +118,14 @@ impl Sizing {
 
 fn of_part(cases: &Cases<'_>, part: usize) -> Vec<Row> {
     let (w, at) = (cases.w, cases.model.at(part));
-    let id = at.id.map_or("", |id| id.text());
+    let id = at.name();
     let mut rows = Vec::new();
     if let Some(s) = w.service(id).filter(|s| s.at == at && *s.stated().role() != Some(ServiceRole::Client)) {
         rows.extend(services::requests(cases, part, &s));
         rows.extend(gates::of_service(cases, part, &s));
         rows.extend(gates::daily_quotas(cases, part, &s));
         rows.extend(connections::of_service(&s));
+        rows.extend(responses::row(cases, part, &s));
     } else if let Some(d) = w.dataset(id).filter(|d| d.at == at) {
         rows.extend(stores::load(cases, part, &d));
         rows.extend(connections::of_dataset(cases, part, &d));

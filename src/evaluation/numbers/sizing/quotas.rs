@@ -47,7 +47,7 @@ pub(super) fn units(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<
             doubt,
             trace,
             weight: Weight::Advice,
-            remarks: vec![format!("the limit is the default quota of {}, which can be raised", d.product_title())],
+            remarks: vec![phrase!("the limit is the default quota of {}, which can be raised", d.product_title())],
             ..Row::new(d.at, Resource::RateLimit, subject, Measure::Rate, d.at.field("capacity"))
         };
         Some(row.needing(worst, Some([quota.reads, quota.writes][kind].0.get()), &arithmetic))
@@ -74,14 +74,13 @@ pub(super) fn readers(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Op
     let (worst, (trace, doubt)) = (cases.worst(|case| Some(read(case) * share))?, cases.inputs(part));
     let arithmetic =
         format!("{groups} consumer groups read {}, and {} of that from one", rate(read(worst.case)), percent(share));
-    let row = Row::new(d.at, Resource::Partition, "reads of the busiest partition", Measure::Rate, cap.at);
+    let row =
+        Row::new(d.at, Resource::Partition, super::Subject::OfBusiest("reads", "partition"), Measure::Rate, cap.at);
     let row = match cap.origin {
         Origin::Stated => row,
-        _ => Row {
-            weight: Weight::Advice,
-            remarks: vec!["with enhanced fan-out, each has that limit".to_owned()],
-            ..row
-        },
+        _ => {
+            Row { weight: Weight::Advice, remarks: vec![phrase!("with enhanced fan-out, each has that limit")], ..row }
+        }
     };
     Some(Row { doubt, trace, ..row }.needing(worst, Some(cap.value?.get()), &arithmetic))
 }

@@ -41,7 +41,7 @@ struct Steps {
     all: Vec<(f64, Step)>,
     /// The time of a step that is not stated.
     lacks: Option<FieldRef>,
-    remarks: Vec<String>,
+    remarks: Vec<Phrase>,
     trace: Provenance,
 }
 
@@ -79,7 +79,7 @@ impl Steps {
             self.all.clear();
             self.detect(failure);
             self.all.push(moving);
-            self.remarks.push(format!("the failover of {} ends meanwhile", Measure::Time.show(ms)));
+            self.remarks.push(phrase!("the failover of {} ends meanwhile", Measure::Time.show(ms)));
         }
     }
 
@@ -130,7 +130,7 @@ impl Steps {
                 most.map(|((most, now), all)| all * most as f64 / now as f64).filter(|most| exceeds(load, *most));
             let later = most.map_or_else(String::new, |most| format!(", and only {} afterwards", rate(most)));
             let text =
-                format!("{} carries {} of {} until it has more instances{later}", s.id, rate(carried), rate(load));
+                phrase!("{} carries {} of {} until it has more instances{later}", s.id, rate(carried), rate(load));
             Some((s.scale_up_ms(&mut Provenance::new()), s.at, text))
         };
         let is_unproven = |(part, s): &(usize, ServiceView<'_>)| {
@@ -156,7 +156,7 @@ impl Steps {
                 let least = if self.lacks.is_some() { " at the earliest" } else { "" };
                 format!("requests resume after {}{least}, but ", Measure::Time.show(self.ms()))
             };
-            self.remarks.push(format!("{moved}{text}"));
+            self.remarks.push(phrase!("{moved}{text}"));
             self.stated(ms.map(Span::base), at.field("scaling.delay"), Step::ScalingUp);
         }
     }
@@ -167,7 +167,7 @@ impl Steps {
         let (ms, sum, opening) = (self.ms(), self.sum(), case.world.opening());
         Row {
             need: Some(ms).filter(|ms| *ms > 0.0),
-            because: if sum.is_empty() { opening } else { format!("{opening}, {sum}") },
+            because: if sum.is_empty() { opening } else { phrase!("{opening}, {sum}") },
             steps: self.kinds(),
             remarks: self.remarks,
             doubt: self.lacks,
@@ -203,7 +203,7 @@ fn steps(d: &DatasetView<'_>, failure: &FailureView<'_>, struck: &Struck) -> Opt
                 .and_then(|time| time.rare)
                 .filter(|(ms, _)| pause.is_some() && rto(d) < Some(*ms));
             own.remarks
-                .extend(rare.filter(|_| rto(d).is_some()).map(|(ms, cause)| format!("{} if {cause}", show_ms(ms))));
+                .extend(rare.filter(|_| rto(d).is_some()).map(|(ms, cause)| phrase!("{} if {cause}", show_ms(ms))));
         }
         Writes::ByHand => own.promote(d, failure),
         Writes::Stop { .. } if outcome.lost == Lost::All && has_backup(d) => {
@@ -247,7 +247,7 @@ fn against(cases: &Cases<'_>, part: usize, rto: Option<f64>, mut row: Row) -> Ro
         } else {
             format!("{} of", percent(ms / budget))
         };
-        row.remarks.push(format!("{share} the error budget of {} in {}", show_ms(budget), show_ms(window)));
+        row.remarks.push(phrase!("{share} the error budget of {} in {}", show_ms(budget), show_ms(window)));
     }
     match (rto, least) {
         (Some(ms), _) => {
@@ -331,14 +331,14 @@ fn restore(d: &DatasetView<'_>) -> Option<Row> {
         "a deletion by mistake reaches every replica"
     };
     let because = match (time.value, d.stated().size().zip(rto(d).filter(|ms| *ms > 0.0))) {
-        (None, Some((size, ms))) => format!(
+        (None, Some((size, ms))) => phrase!(
             "{} in {} needs {}",
             bytes(size.get()),
             show_ms(ms),
             Measure::Bandwidth.show(Measure::Bandwidth.at_least(1000.0 * size.get() / ms))
         ),
-        (None, None) => cause.to_owned(),
-        (Some(_), _) => format!("{cause}: {}", own.sum()),
+        (None, None) => cause.into(),
+        (Some(_), _) => phrase!("{cause}: {}", own.sum()),
     };
     let weight = match mistake.as_ref().and_then(|failure| *failure.stated().stance()) {
         _ if is_promised || is_only_copy => Weight::Error,

@@ -1,5 +1,6 @@
 //! One row of the table of capacity.
 
+use super::ITEM_AS_REQUEST;
 use super::cases::{Kind, Worst};
 use super::measure::{Measure, number, time_left};
 use super::{Step, Subject};
@@ -113,8 +114,8 @@ pub(crate) struct Row {
     /// The field that states the supply, or that would.
     pub field: FieldRef,
     /// The arithmetic of the need, and what follows from it.
-    pub because: String,
-    pub remarks: Vec<String>,
+    pub because: Phrase,
+    pub remarks: Vec<Phrase>,
     /// A field that is not stated and can raise the need. Those that can lower it are the deciding inputs.
     pub doubt: Option<FieldRef>,
     pub is_risk: bool,
@@ -125,7 +126,7 @@ pub(crate) struct Row {
     pub by_failure: Vec<(Option<FieldRef>, f64)>,
     /// The multiple of the peak at which it runs out, in the case with the highest need.
     pub runs_out_at: Option<f64>,
-    pub runs_out_in: Option<String>,
+    pub runs_out_in: Option<Phrase>,
     /// The equal units, such as instances, that each have this need.
     pub(super) units: f64,
     /// The load of that case as a multiple of the peak.
@@ -138,6 +139,8 @@ pub(crate) struct Row {
     pub medium: &'static str,
     /// Whether some of its backlog is never worked off.
     pub is_endless: bool,
+    /// Whether the size of a request stands in for that of an item.
+    pub takes_request_size: bool,
     pub needed_rate: Option<NeededRate>,
     /// For a wait that grows evenly during a burst, the time that the mean rate takes to send as many messages, ms.
     pub(super) burst_ms: Option<f64>,
@@ -167,7 +170,7 @@ impl Row {
             need: None,
             has: None,
             field,
-            because: String::new(),
+            because: Phrase::new(),
             remarks: Vec::new(),
             doubt: None,
             is_risk: false,
@@ -183,6 +186,7 @@ impl Row {
             may_fill_in: None,
             medium: "disk",
             is_endless: false,
+            takes_request_size: false,
             needed_rate: None,
             burst_ms: None,
             drains_in: None,
@@ -193,13 +197,13 @@ impl Row {
     }
 
     /// Takes a need that grows with the load. `arithmetic` follows the name of its world.
-    pub(super) fn needing(mut self, worst: Worst<'_>, has: Option<f64>, arithmetic: &str) -> Self {
+    pub(super) fn needing(mut self, worst: Worst<'_>, has: Option<f64>, arithmetic: impl std::fmt::Display) -> Self {
         self.because = match worst.case.opening() {
-            Some(opening) => format!("{opening}, {arithmetic}"),
-            None => arithmetic.to_owned(),
+            Some(opening) => phrase!("{opening}, {arithmetic}"),
+            None => Phrase::of(arithmetic),
         };
         let uncached = worst.case.uncached.iter().find(|(at, _)| *at == self.at);
-        self.remarks.extend(uncached.map(|(_, cache)| format!("the cache {cache} is lost too")));
+        self.remarks.extend(uncached.map(|(_, cache)| phrase!("the cache {cache} is lost too")));
         let is_short = worst.by_failure.iter().any(|(_, need)| has.is_some_and(|has| exceeds(*need, has)));
         self.weight = if worst.case.kind == Kind::Cold && !is_short { Weight::Advice } else { self.weight };
         self.runs_out_at = has.filter(|_| self.trace.is_proven()).map(|has| has / worst.need);
@@ -209,13 +213,13 @@ impl Row {
         Self { need: Some(worst.need), has, failure: worst.case.failure, by_failure: worst.by_failure, ..self }
     }
 
-    pub fn name(&self) -> &'static str {
-        self.at.id.map_or("", |id| id.text())
+    pub fn name(&self) -> &'static Name {
+        self.at.name()
     }
 
     /// "rails, each instance".
-    pub fn title(&self) -> String {
-        if self.name().is_empty() { self.subject.to_string() } else { format!("{}, {}", self.name(), self.subject) }
+    pub fn title(&self) -> Phrase {
+        if self.name().is_empty() { Phrase::of(self.subject) } else { phrase!("{}, {}", self.name(), self.subject) }
     }
 
     /// Whether the need is above the supply, proven or not.
@@ -228,7 +232,7 @@ impl Row {
         self.field == slo.field("threshold") && self.is_exceeded() && self.weight != Weight::Advice
     }
 
-    /// The share of an objective's error budget that one burst uses at least. Messages after its end are not counted.
+    /// The share of an objective's error budget that one burst uses, until its backlog is gone.
     pub fn budget_per_burst(&self, slo: &SloView<'_>) -> Option<f64> {
         let late = 1.0 - slo.threshold().value?.get() / self.need?;
         let budget_ms = (1.0 - slo.objective().value?.get()) * slo.window().value?.get();
@@ -257,7 +261,7 @@ impl Row {
         let needed = self.need.zip(self.has).map(|(need, has)| (running * need / has - 1e-9).ceil());
         let needed = needed.filter(|needed| needed.is_finite() && self.is_exceeded());
         self.remarks.extend(
-            needed.map(|needed| format!("that takes {} running instances, not {}", number(needed), number(running))),
+            needed.map(|needed| phrase!("that takes {} running instances, not {}", number(needed), number(running))),
         );
     }
 
@@ -358,37 +362,42 @@ impl Row {
     }
 
     /// The question that decides whether its disk is too small, or is full within a year.
-    pub fn question_on_disk(&self) -> Option<String> {
+    pub fn question_on_disk(&self) -> Option<Phrase> {
         let ([_, need, has], name, medium) = (self.cells(), self.name(), self.medium);
         if self.resource == Resource::Disk && self.waits_for_item_size() {
-            return Some(format!(
+            return Some(phrase!(
                 "Is an item of {name} as large as a request? Then a node needs {need} of {medium}, and has {has}"
             ));
         }
         if let Some(ms) = self.full_in.filter(|_| self.may_fill_within_a_year() && !self.is_problem()) {
-            return Some(format!("When does {name} get more {medium}? It is full in {}", time_left(ms)));
+            return Some(phrase!("When does {name} get more {medium}? It is full in {}", time_left(ms)));
         }
         let ms = self.may_fill_in.filter(|_| self.may_fill_within_a_year())?;
-        Some(format!(
+        Some(phrase!(
             "How fast does {name} grow? If each write adds an item, its {medium} is full in {}",
             time_left(ms)
         ))
     }
 
     /// Its arithmetic, and what follows from it.
-    pub fn arithmetic(&self) -> String {
-        let full = self.full_in.map(|ms| format!("full in {}", time_left(ms)));
-        let all = std::iter::once(&self.because).chain(&self.remarks).chain(&full);
-        all.filter(|text| !text.is_empty()).map(String::as_str).collect_vec().join("; ")
+    pub fn arithmetic(&self) -> Phrase {
+        self.arithmetic_with(self.takes_request_size.then(|| Phrase::from(ITEM_AS_REQUEST)).as_ref())
+    }
+
+    /// The same with or without its assumption, which a document states only once.
+    pub fn arithmetic_with(&self, assumption: Option<&Phrase>) -> Phrase {
+        let full = self.full_in.map(|ms| phrase!("full in {}", time_left(ms)));
+        let all = std::iter::once(&self.because).chain(&self.remarks).chain(assumption).chain(&full);
+        all.filter(|text| !text.is_empty()).joined("; ")
     }
 
     /// The same with the answer that it waits for beside its supply.
-    pub fn explanation(&self) -> String {
+    pub fn explanation(&self) -> Phrase {
         let doubt = self.doubt.filter(|_| self.verdict() == Verdict::Open);
         match (self.arithmetic(), self.waits_for().filter(|at| *at != self.field).or(doubt)) {
             (text, None) => text,
-            (text, Some(at)) if text.is_empty() => format!("state {at}"),
-            (text, Some(at)) => format!("{text}; state {at}"),
+            (text, Some(at)) if text.is_empty() => phrase!("state {at}"),
+            (text, Some(at)) => phrase!("{text}; state {at}"),
         }
     }
 
@@ -408,33 +417,33 @@ impl Row {
     }
 
     /// "rails, each instance: needs 38/s, has 50/s".
-    pub fn comparison(&self) -> String {
-        format!("{}{}", self.title(), self.amounts())
+    pub fn comparison(&self) -> Phrase {
+        phrase!("{}{}", self.title(), self.amounts())
     }
 
     /// The same as a clause: "each instance of rails gets 38/s, but handles 30/s".
-    pub fn statement(&self) -> String {
+    pub fn statement(&self) -> Phrase {
         let ([_, need, has], name, subject) = (self.cells(), self.name(), self.subject);
         let but = |verb: &str| if has.is_empty() { String::new() } else { format!(", but {verb} {has}") };
         match (subject, self.measure) {
             _ if need.is_empty() || name.is_empty() => self.comparison(),
-            (Subject::Each(_), Measure::Rate) => format!("{subject} of {name} gets {need}{}", but("handles")),
-            (Subject::Busiest(_), Measure::Rate) => format!("the {subject} of {name} gets {need}{}", but("handles")),
-            (Subject::Plain(label), Measure::Rate) if label.contains(" of the busiest ") => {
-                format!("the {label} of {name} reach {need}{}", but("it handles"))
+            (Subject::Each(_), Measure::Rate) => phrase!("{subject} of {name} gets {need}{}", but("handles")),
+            (Subject::Busiest(_), Measure::Rate) => phrase!("the {subject} of {name} gets {need}{}", but("handles")),
+            (Subject::OfBusiest(..), Measure::Rate) => {
+                phrase!("the {subject} of {name} reach {need}{}", but("it handles"))
             }
             (Subject::Gate { noun, callee, is_each }, Measure::Count) => {
-                let owner = if is_each { format!("each instance of {name}") } else { name.to_owned() };
+                let owner = if is_each { phrase!("each instance of {name}") } else { Phrase::of(name) };
                 let noun = if noun == "pool" { "connections in its pool" } else { noun };
-                let purpose = callee.map_or_else(String::new, |callee| format!(" for {callee}"));
-                format!("{owner} needs {need} {noun}{purpose}{}", but("has"))
+                let purpose = callee.map_or_else(Phrase::new, |callee| phrase!(" for {callee}"));
+                phrase!("{owner} needs {need} {noun}{purpose}{}", but("has"))
             }
             _ if self.resource == Resource::Connections => {
-                format!("the callers of {name} can open {need} connections{}", but("it accepts"))
+                phrase!("the callers of {name} can open {need} connections{}", but("it accepts"))
             }
-            (_, Measure::Time) if has.is_empty() => format!("for {name}, the {subject} is {need}"),
-            (_, Measure::Time) => format!("for {name}, the {subject} is {need} ({has})"),
-            _ => format!("{name} needs {need} ({subject}){}", but("has")),
+            (_, Measure::Time) if has.is_empty() => phrase!("for {name}, the {subject} is {need}"),
+            (_, Measure::Time) => phrase!("for {name}, the {subject} is {need} ({has})"),
+            _ => phrase!("{name} needs {need} ({subject}){}", but("has")),
         }
     }
 
@@ -449,8 +458,8 @@ impl Row {
     }
 
     /// The whole row in one line.
-    pub fn sentence(&self) -> String {
-        let name = if self.name().is_empty() { String::new() } else { format!("{}, ", self.name()) };
-        format!("{name}{}; {}", self.headline(), self.explanation())
+    pub fn sentence(&self) -> Phrase {
+        let name = if self.name().is_empty() { Phrase::new() } else { phrase!("{}, ", self.name()) };
+        phrase!("{name}{}; {}", self.headline(), self.explanation())
     }
 }

@@ -9,7 +9,7 @@ use crate::evaluation::numbers::served::{Gate, Unit, hot_share, losses};
 use crate::model::system::admitted::exceeds;
 use crate::model::system::consumers::Bottleneck;
 use crate::text::number::whole_percent;
-use crate::text::{agree, count, plural, some_of};
+use crate::text::{agree, count, plural};
 
 /// The partitions that the instances of a consumer divide among them.
 #[derive(Debug, Clone, Copy)]
@@ -117,13 +117,13 @@ pub(super) fn requests(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> O
     let is_uneven = exceeds(share(left) * all * left, 1.0);
     let (subject, arithmetic) = match (noun, partitions) {
         ("", _) if left < 1.0 => {
-            (Subject::Plain("all instances"), format!("{} of them share {}", whole_percent(left), rate(load)))
+            (Subject::Plain("all instances"), phrase!("{} of them share {}", whole_percent(left), rate(load)))
         }
-        ("", _) => (Subject::Plain("all instances"), format!("{} arrive", rate(load))),
+        ("", _) => (Subject::Plain("all instances"), phrase!("{} arrive", rate(load))),
         (_, Some(own)) if is_uneven => (Subject::Busiest(noun), by_partitions(own, all * left, noun, load)),
         _ if is_uneven => {
             let hot = (cases.model.imbalance(part) - 1.0) / (all - 1.0);
-            let keyed = format!("{}, and one key has {} of that", sharing(all, left, noun, load), whole_percent(hot));
+            let keyed = phrase!("{}, and one key has {} of that", sharing(all, left, noun, load), whole_percent(hot));
             (Subject::Busiest(noun), keyed)
         }
         _ if s.runs_on_standby(&losses(&case.world, &s.at).0) => {
@@ -150,15 +150,15 @@ pub(super) fn requests(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> O
         && let Some(active) = found.active
     {
         let (messages, each) = (count(active.count, "message"), show_ms(active.ms));
-        row.remarks.push(format!("{messages} at a time / {each} = {}, below its stated capacity", rate(found.per_s)));
+        row.remarks.push(phrase!("{messages} at a time / {each} = {}, below its stated capacity", rate(found.per_s)));
     }
     row.remarks.extend(longest_request(cases, part, s, row.need? * if noun == "instance" { 1.0 } else { all }));
     if let Some((own, each)) = partitions.zip(row.has).filter(|(_, each)| *each > 0.0) {
         let used = whole_percent(load / (each * all * left));
-        row.remarks.extend(is_uneven.then(|| format!("all instances together run at {used}")));
+        row.remarks.extend(is_uneven.then(|| phrase!("all instances together run at {used}")));
         // The rate of a queue already counts the partitions that an instance reads at once.
         if own.count > all && row.field.kind == "service" {
-            row.remarks.push(format!(
+            row.remarks.push(phrase!(
                 "with more instances, {} partitions allow {}",
                 number(own.count),
                 rate(each / own.share(1.0))
@@ -176,7 +176,7 @@ pub(super) fn requests(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> O
     row.is_risk =
         !is_consumer && !row.is_exceeded() && row.usual.zip(row.has).is_some_and(|(usual, has)| !exceeds(has, usual));
     if !is_consumer && cases.all.iter().any(|case| !counts(cases, case, part, false)) {
-        row.remarks.push("it may shed the excess of a burst or of a degraded mode".to_owned());
+        row.remarks.push(phrase!("it may shed the excess of a burst or of a degraded mode"));
     }
     if noun == "instance" && partitions.is_none() {
         autoscale(cases, part, s, &mut row);
@@ -198,7 +198,7 @@ fn overloaded_consumer(cases: &Cases<'_>, part: usize, partitions: Partitions, i
     (exceeds(worst.need, each) && !exceeds(load * partitions.share(1.0), each)).then_some(())?;
     let row = Row::new(instance.at, Resource::Requests, Subject::Busiest("consumer"), Measure::Rate, q.consumers().at);
     let row = Row { units: consumers, doubt: instance.doubt, trace: instance.trace.clone(), ..row };
-    let mut row = row.needing(worst, Some(each), &by_partitions(partitions, running, "consumer", load));
+    let mut row = row.needing(worst, Some(each), by_partitions(partitions, running, "consumer", load));
     level(cases, part, &mut row);
     Some(row)
 }
@@ -214,17 +214,17 @@ fn autoscale(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>, row: &mut Row)
             row.runs_out_at = Some(times * most / running);
         } else if let Some((usual, need)) = row.usual.zip(row.need) {
             let target = (100.0 * usual / need + 1e-9).floor();
-            row.remarks.push(format!(
+            row.remarks.push(phrase!(
                 "as the load grows, autoscaling keeps that room only with a target of at most {target}%"
             ));
         }
     } else if row.need_in(None) > row.has {
-        row.remarks.push("`replicas` counts the instances that run at the peak, also with autoscaling".to_owned());
+        row.remarks.push(phrase!("`replicas` counts the instances that run at the peak, also with autoscaling"));
     } else {
         let delay = s
             .scale_up_ms(&mut Provenance::new())
             .map_or_else(|| "only later".to_owned(), |ms| format!("after {}", show_ms(ms)));
-        row.remarks.push(format!(
+        row.remarks.push(phrase!(
             "autoscaling reaches {} x {} = {} {delay}",
             number(most),
             rate(each),
@@ -234,32 +234,32 @@ fn autoscale(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>, row: &mut Row)
 }
 
 /// "4 of 6 instances share 150/s".
-fn sharing(all: f64, left: f64, noun: &str, load: f64) -> String {
+fn sharing(all: f64, left: f64, noun: &str, load: f64) -> Phrase {
     let running = (all * left * 1e6).round() / 1e6;
     let units = if running < all {
-        format!("{} of {} {}", number(running), number(all), plural(noun))
+        phrase!("{} of {} {}", number(running), number(all), plural(noun))
     } else {
-        count(number(all), noun)
+        count(number(all), noun).into()
     };
-    format!("{units} {} {}", agree(running, "gets", "share"), rate(load))
+    phrase!("{units} {} {}", agree(running, "gets", "share"), rate(load))
 }
 
-fn by_partitions(own: Partitions, readers: f64, noun: &str, load: f64) -> String {
+fn by_partitions(own: Partitions, readers: f64, noun: &str, load: f64) -> Phrase {
     let (most, readers) = (own.most_of(readers), count(readers.round(), noun));
-    let others = format!("{most} x {} / {}", rate((1.0 - own.hot) * load), number(own.count));
-    let hot = if own.hot > 0.0 { format!("{} of one key + ", rate(own.hot * load)) } else { String::new() };
-    format!("one of {readers} reads {most} of {} partitions: {hot}{others}", number(own.count))
+    let others = phrase!("{most} x {} / {}", rate((1.0 - own.hot) * load), number(own.count));
+    let hot = if own.hot > 0.0 { phrase!("{} of one key + ", rate(own.hot * load)) } else { Phrase::new() };
+    phrase!("one of {readers} reads {most} of {} partitions: {hot}{others}", number(own.count))
 }
 
 /// The mean time that its threads allow a request, where no time is stated.
-fn longest_request(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>, per_s: f64) -> Option<String> {
+fn longest_request(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>, per_s: f64) -> Option<Phrase> {
     let is_own = |gate: &&Gate| matches!(gate.unit, Unit::InFlight | Unit::Pool) && gate.noun == "threads";
     let gate = cases.model.gates(part).iter().find(is_own).filter(|_| !super::gates::is_timed(s))?;
     let instances = s.max_replicas().value.unwrap_or(1) as f64;
     let threads = Some(gate.size * gate.copies.most / instances).filter(|threads| threads.is_finite())?;
     let ms = to_digits(1000.0 * threads / per_s, 2, f64::floor);
     let noun = if cases.inboxes(part).is_empty() { "request" } else { "message" };
-    Some(format!("{} allow at most {} a {noun}", count(number(threads), "thread"), show_ms(ms)))
+    Some(phrase!("{} allow at most {} a {noun}", count(number(threads), "thread"), show_ms(ms)))
 }
 
 /// A consumer that keeps up with the mean may fall behind at the peak, unless an objective limits the age of messages.
@@ -272,11 +272,11 @@ pub(super) fn level(cases: &Cases<'_>, part: usize, row: &mut Row) {
         row.by_failure.retain(|(_, need)| !keeps_up(*need));
         return;
     }
-    row.remarks.push("it handles the mean rate, so this only delays messages".to_owned());
+    row.remarks.push(phrase!("it handles the mean rate, so this only delays messages"));
     row.relief = Some(Relief::Queue);
     if let Some((_, target)) = cases.freshness(part) {
         let late =
-            |ms| format!("after {} of the peak, they wait longer than the target of {}", show_ms(ms), show_ms(target));
+            |ms| phrase!("after {} of the peak, they wait longer than the target of {}", show_ms(ms), show_ms(target));
         // With the length of the peak, the row of the wait judges it.
         let is_timed = |x: WorkloadView<'_>| {
             x.stated().burst().as_ref().is_some_and(|own| own.ratio == Some(1.0) && own.length.is_some())
@@ -288,8 +288,8 @@ pub(super) fn level(cases: &Cases<'_>, part: usize, row: &mut Row) {
         }
     } else {
         (row.weight, row.runs_out_at) = (Weight::Advice, row.runs_out_at.map(|at| at / mean_share));
-        let case = row.runs_out_in.take().map_or_else(String::new, |case| format!("{case}; "));
-        row.runs_out_in = Some(format!("{case}until then it catches up between peaks"));
+        let case = row.runs_out_in.take().map_or_else(Phrase::new, |case| phrase!("{case}; "));
+        row.runs_out_in = Some(phrase!("{case}until then it catches up between peaks"));
     }
 }
 
@@ -320,14 +320,14 @@ fn of_provider(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> Option<Ro
 }
 
 /// "3/s from rails + 3/s from sidekiq".
-pub(super) fn from_callers(cases: &Cases<'_>, case: &Case, part: usize) -> String {
+pub(super) fn from_callers(cases: &Cases<'_>, case: &Case, part: usize) -> Phrase {
     const NAMED: usize = 4;
     let network = cases.w.network();
     let edges = || std::iter::once(part).chain(cases.held_by(part)).flat_map(|part| &cases.incoming[part]);
     let callers = edges().map(|edge| network.edges[*edge].from);
     let unrated =
         callers.filter(|from| cases.model.sources_of(*from).next().is_none()).map(|from| network.parts[from].name());
-    let unrated: indexmap::IndexSet<&str> = unrated.collect();
+    let unrated: indexmap::IndexSet<&Name> = unrated.collect();
     let rates: Vec<(f64, usize)> = edges()
         .map(|edge| (case.demand.edges[*edge].0, network.edges[*edge].from))
         .filter(|(per_s, _)| *per_s > 0.0)
@@ -335,16 +335,16 @@ pub(super) fn from_callers(cases: &Cases<'_>, case: &Case, part: usize) -> Strin
     let total = case.demand.parts[part].offered;
     // Limiters, and workloads that enter at the part, make the sum differ.
     if rates.is_empty() || (rates.iter().map(|(per_s, _)| per_s).sum::<f64>() / total - 1.0).abs() > 1e-6 {
-        return format!("{} arrive", rate(total));
+        return phrase!("{} arrive", rate(total));
     }
     if rates.len() > NAMED {
-        return format!("{} from {} callers", rate(total), rates.len());
+        return phrase!("{} from {} callers", rate(total), rates.len());
     }
     let named = rates.iter().map(|(per_s, from)| {
         let is_behind = cases.inboxes(*from).into_iter().any(|queue| cases.holds_back(case, queue));
-        let name = network.parts[*from].id.map_or("", |id| id.text());
-        format!("{} from {name}{}", rate(*per_s), if is_behind { " (which falls behind)" } else { "" })
+        let name = network.parts[*from].name();
+        phrase!("{} from {name}{}", rate(*per_s), if is_behind { " (which falls behind)" } else { "" })
     });
-    let unrated = (!unrated.is_empty()).then(|| format!("an unknown rate from {}", some_of(unrated, 2)));
-    named.chain(unrated).collect_vec().join(" + ")
+    let unrated = (!unrated.is_empty()).then(|| phrase!("an unknown rate from {}", Phrase::some_of(unrated, 2)));
+    named.chain(unrated).joined(" + ")
 }

@@ -61,7 +61,7 @@ struct Written {
     per_s: f64,
     unstated: Option<FieldRef>,
     /// "15,000/s x 1 kB".
-    text: String,
+    text: Phrase,
     trace: Provenance,
 }
 
@@ -74,14 +74,14 @@ fn written(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Option<Writte
     for x in cases.workloads(part) {
         trace.mention(if x.stated().rate_avg().is_some() && !is_brief { x.rate_avg() } else { x.rate_peak() });
     }
-    let text = format!("{}{} x {}", rate(items), if is_brief { " at the peak" } else { "" }, bytes(size));
+    let text = phrase!("{}{} x {}", rate(items), if is_brief { " at the peak" } else { "" }, bytes(size));
     Some(Written { per_s: items * size, unstated: cases.unstated_mean(part).filter(|_| !is_brief), text, trace })
 }
 
 impl Written {
     /// "15,000/s x 1 kB = 1.3 TB a day".
-    fn daily(&self) -> String {
-        format!("{} = {} a day", self.text, bytes(self.per_s * DAY_MS / 1000.0))
+    fn daily(&self) -> Phrase {
+        phrase!("{} = {} a day", self.text, bytes(self.per_s * DAY_MS / 1000.0))
     }
 }
 
@@ -101,7 +101,7 @@ pub(super) fn rows(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<R
 pub(super) fn name_item_size(d: &DatasetView<'_>, row: &mut Row) {
     let is_in_bytes = matches!(row.measure, Measure::Bytes | Measure::Bandwidth);
     if is_in_bytes && row.trace.inputs.iter().any(|input| input.at.field.starts_with("req_bytes")) {
-        row.remarks.push(super::ITEM_AS_REQUEST.to_owned());
+        row.takes_request_size = true;
         if row.is_exceeded() {
             row.trace.wait_for(d.at.field("item_bytes"));
             row.runs_out_at = None;
@@ -122,7 +122,7 @@ fn retention(d: &DatasetView<'_>, t: &mut Provenance) -> Option<f64> {
 /// The size of one copy of the data.
 struct Volume {
     bytes: f64,
-    text: String,
+    text: Phrase,
     /// Whether it is stated, and not the writes of the retention.
     is_measured: bool,
     /// The writes of the retention, if they are more than a stated size; infinite without a retention.
@@ -136,12 +136,17 @@ fn volume(d: &DatasetView<'_>, written: Option<&Written>, t: &mut Provenance) ->
     let may_reach = retained.filter(|later| d.stated().size().is_some_and(|size| *later > 1.1 * size.get()));
     // A log grows to the writes of its retention, whatever its size is today.
     if d.stated().size().is_some() && !(may_reach.is_some_and(f64::is_finite) && only_appends(d)) {
-        return t.num(d.size()).map(|size| Volume { bytes: size, text: bytes(size), is_measured: true, may_reach });
+        return t.num(d.size()).map(|size| Volume {
+            bytes: size,
+            text: bytes(size).into(),
+            is_measured: true,
+            may_reach,
+        });
     }
     let (written, ms) = written.zip(kept)?;
     t.extend(&written.trace);
-    let each = if ms > DAY_MS { format!("{},", written.daily()) } else { written.text.clone() };
-    let text = format!("{each} x {}", time(ms));
+    let each = if ms > DAY_MS { phrase!("{},", written.daily()) } else { written.text.clone() };
+    let text = phrase!("{each} x {}", time(ms));
     Some(Volume { bytes: written.per_s * ms / 1000.0, text, is_measured: false, may_reach: None })
 }
 
@@ -154,7 +159,7 @@ fn disk(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>, written: Option<&Wr
         let Some(written) = written.filter(|own| only_appends(d) && own.unstated.is_none()) else {
             return by_keys(cases, part, d, copies, row);
         };
-        let because = format!("{}, and no retention is stated", written.daily());
+        let because = phrase!("{}, and no retention is stated", written.daily());
         let has = row.trace.num(disk).filter(|_| nodes.is_some() || d.is_opaque());
         let full_in = has.map(|has| 1000.0 * has * nodes.unwrap_or(1.0) / (written.per_s * copies));
         return Some(Row { because, has, full_in, doubt: Some(d.at.field("size")), ..row });
@@ -162,24 +167,24 @@ fn disk(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>, written: Option<&Wr
     let total = size * copies;
     if copies > 1.0 {
         row.trace.mention(d.replication().data_copies());
-        text += &format!(" x {}", count(copies, "replica"));
+        text += &phrase!(" x {}", count(copies, "replica"));
     }
     if copies > 1.0 || !is_measured {
-        text += &format!(" = {}", bytes(Measure::Bytes.at_least(total)));
+        text += &phrase!(" = {}", bytes(Measure::Bytes.at_least(total)));
     }
     if let Some(nodes) = nodes.filter(|nodes| *nodes > 1.0) {
         d.partitioning().stated().nodes().map(|_| row.trace.take(d.partitioning().nodes()));
-        text += &format!(", on {}", count(nodes, "node"));
+        text += &phrase!(", on {}", count(nodes, "node"));
     }
     if let Some(mean) = written.and_then(|written| written.unstated).filter(|_| !is_measured) {
-        return Some(Row { because: format!("at most, at the peak rate: {text}"), doubt: Some(mean), ..row });
+        return Some(Row { because: phrase!("at most, at the peak rate: {text}"), doubt: Some(mean), ..row });
     }
     let (even, shards) = (total / nodes.unwrap_or(1.0), d.partitioning().shards().value.unwrap_or(1) as f64);
     let held = shards_of_a_node(d, copies as u64).filter(|held| nodes.is_some() && exceeds(size * held / shards, even));
     let each = held.map_or(even, |held| size * held / shards);
     if let Some(held) = held {
         row.subject = "data of the fullest node".into();
-        text += &format!("; one holds {} of {}", number(held), count(number(shards), "shard"));
+        text += &phrase!("; one holds {} of {}", number(held), count(number(shards), "shard"));
     }
     row.has = disk.stated().then(|| row.trace.num(disk)).flatten();
     if nodes.is_none() && !d.is_opaque() && row.has.is_some() {
@@ -188,7 +193,7 @@ fn disk(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>, written: Option<&Wr
         if let Some(has) = row.has.filter(|has| (f64::MIN_POSITIVE..total).contains(has)) {
             row.trace.wait_for(d.at.field(if is_counted { "partitioning.nodes" } else { "replication.n" }));
             let nodes = count(number((total / has).ceil()), "node");
-            row.remarks.push(format!(
+            row.remarks.push(phrase!(
                 "at {} a node, {} takes {nodes}",
                 bytes(has),
                 if is_counted { "that" } else { "one copy" }
@@ -197,22 +202,22 @@ fn disk(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>, written: Option<&Wr
     }
     if self::copies(d).is_none() && d.partitioning().stated().nodes() > &Some(1) && nodes.is_some() {
         row.doubt = Some(d.at.field("replication.n"));
-        row.remarks.push("that is one copy".to_owned());
+        row.remarks.push(phrase!("that is one copy"));
     }
     if !is_measured {
         let adding = if only_appends(d) { "" } else { ", if each write adds an item" };
-        row.remarks.push(format!("uncompressed{adding}"));
+        row.remarks.push(phrase!("uncompressed{adding}"));
     }
     let hot = division(d, LostReplicas::default()).hot[1];
     if let Some(most) = Some(size * hot + each * (1.0 - hot)).filter(|most| *most > 1.1 * each) {
         let share = crate::text::number::whole_percent(hot);
-        row.remarks.push(format!("if the largest key has {share} of the data too, its node holds {}", bytes(most)));
+        row.remarks.push(phrase!("if the largest key has {share} of the data too, its node holds {}", bytes(most)));
     }
     // A cache evicts the items that do not fit.
     let is_certain = (is_measured || only_appends(d)) && !d.is_cache();
     let mut row = Row {
         need: Some(each),
-        because: if text == bytes(each) { "its stated size".to_owned() } else { text },
+        because: if *text == bytes(each) { phrase!("its stated size") } else { text },
         weight: if is_certain { Weight::Error } else { Weight::Warning },
         ..row
     };
@@ -227,9 +232,9 @@ fn by_keys(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>, copies: f64, mut
     let size = row.trace.num(Some(d.item_bytes_p50()).filter(Known::stated)?).filter(|size| *size > 0.0)?;
     let (nodes, total) = (disks(d), keys * size * copies);
     let has = row.trace.num(d.node_disk()).filter(|_| nodes.is_some() || d.is_opaque());
-    let replicas = if copies > 1.0 { format!(" x {}", count(copies, "replica")) } else { String::new() };
-    let spread = nodes.filter(|nodes| *nodes > 1.0).map(|nodes| format!(", on {}", count(nodes, "node")));
-    let because = format!(
+    let replicas = if copies > 1.0 { phrase!(" x {}", count(copies, "replica")) } else { Phrase::new() };
+    let spread = nodes.filter(|nodes| *nodes > 1.0).map(|nodes| phrase!(", on {}", count(nodes, "node")));
+    let because = phrase!(
         "{} x {}{replicas} = {}{}, if each key has one item",
         count(number(keys), "key"),
         bytes(size),
@@ -255,8 +260,8 @@ fn grow(
     if let Some(per_s) = stated.or(appended).filter(|per_s| *per_s > 0.0) {
         let (monthly, free) = (bytes(per_s * share * 30.0 * DAY_MS / 1000.0), room.map(|has| has - each));
         row.remarks.push(match free {
-            Some(free) => format!("{} are free, and it grows by {monthly} a month", bytes(free)),
-            None => format!("it grows by {monthly} a month"),
+            Some(free) => phrase!("{} are free, and it grows by {monthly} a month", bytes(free)),
+            None => phrase!("it grows by {monthly} a month"),
         });
         row.full_in = free.map(|free| 1000.0 * free / (per_s * share));
     } else if let Some((per_s, most)) = written.filter(|_| stated.is_none()) {
@@ -269,14 +274,14 @@ fn grow(
             None if most.is_finite() => format!(" to {}", bytes(most * share)),
             None => String::new(),
         };
-        row.remarks.push(format!(
+        row.remarks.push(phrase!(
             "if each write adds an item, {} grows by {} a day{end}",
             if share < 1.0 { "a node" } else { "it" },
             bytes(per_s * share * DAY_MS / 1000.0)
         ));
     } else if let Some(growth) = cases.growth(part, true).filter(|_| stated.is_none() && follows_load(d)) {
         let yearly = crate::text::number::whole_percent(growth);
-        row.remarks.push(format!("{} in a year, if it grows by {yearly} like the load", bytes(each * (1.0 + growth))));
+        row.remarks.push(phrase!("{} in a year, if it grows by {yearly} like the load", bytes(each * (1.0 + growth))));
         row.full_in = room.map(|has| YEAR_MS * (has / each).ln() / growth.ln_1p());
     } else if d.stated().size().is_none() {
         row.runs_out_at = room.filter(|_| row.trace.is_proven()).map(|has| has / each);
@@ -307,18 +312,18 @@ fn log(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>, disk: Option<&Row>) 
     let Or::A(size) = limit else {
         let free = disk.and_then(|disk| Some(disk.has? - disk.need?)).filter(|free| *free >= 0.0);
         let because = match free {
-            Some(free) => format!(
+            Some(free) => phrase!(
                 "a reader that stops fills the disk in {} ({} free / {shown})",
                 time_left(1000.0 * free / per_s),
                 bytes(free)
             ),
-            None => format!("a reader that stops fills the disk at {shown}"),
+            None => phrase!("a reader that stops fills the disk at {shown}"),
         };
         row.trace.note(row.field, Origin::Stated, Shown::Word("unbounded"));
         return Some(Row { because, is_risk: true, ..row });
     };
     row.trace.note(row.field, Origin::Stated, Shown::Text(size.to_string().into()));
-    row.remarks.push(format!(
+    row.remarks.push(phrase!(
         "it holds {} of writes ({} / {shown})",
         show_ms(1000.0 * size.get() / per_s),
         bytes(size.get())
@@ -337,7 +342,7 @@ fn log(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>, disk: Option<&Row>) 
         let doubt = throttle.unwrap_or(d.at.field("size"));
         return Some(Row { has: Some(size.get()), doubt: Some(doubt), ..row });
     };
-    let because = format!(
+    let because = phrase!(
         "copying {} to {which} at {} takes {}",
         bytes(data),
         Measure::Bandwidth.show(speed),

@@ -45,7 +45,9 @@ pub(super) fn load(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Vec<R
         is_search && d.partitioning().stated().shard_key().is_none() && d.partitioning().stated().shards() > &Some(1);
     let is_mixed = cases.unstated_mix(part).is_none();
     // The measured capacity of a node includes its part in the searches of others.
-    let node = (is_mixed && (!asks_all || d.stated().node_capacity().is_some())).then(|| store.node()).flatten();
+    let node = ((is_mixed || store.has_one_busy_node()) && (!asks_all || d.stated().node_capacity().is_some()))
+        .then(|| store.node())
+        .flatten();
     let whole = (node.is_none() || d.stated().capacity().is_some()).then(|| store.whole(node.is_none())).flatten();
     let split = [store.shard(0), store.shard(1), store.item(), store.network(), super::quotas::readers(cases, part, d)];
     let split =
@@ -94,22 +96,28 @@ impl Store<'_> {
         let is_uncounted = p.shard_cap_rps_w().stated() && p.stated().shards().is_none() && !cases.is_called(part);
         let each = p.shard_cap_rps_w().value.map(Rate::get).filter(|each| is_uncounted && *each > 0.0);
         let shards = each.map(|each| {
-            format!("at {} a shard, that takes {}", rate(each), count(number((writes / each).ceil()), "shard"))
+            phrase!("at {} a shard, that takes {}", rate(each), count(number((writes / each).ceil()), "shard"))
         });
         let units = super::quotas::in_units(cases, worst.case, part, self.d);
-        let remarks = shards.into_iter().chain(units).chain(self.batches(worst.case)).collect_vec();
+        let remarks = shards.into_iter().chain(units.map(Phrase::from)).chain(self.batches(worst.case)).collect_vec();
         Some(Row { remarks, ..row }.needing(worst, has, &arithmetic))
     }
 
     /// Some stores are sized by items and not by calls.
-    fn batches(&self, case: &Case) -> Option<String> {
+    fn batches(&self, case: &Case) -> Option<Phrase> {
         let own = case.demand.parts[self.part];
         (exceeds(own.written, own.operations[1]) && self.cases.unstated_mix(self.part).is_none())
-            .then(|| format!("with their batches, the writes carry {} items/s", number(own.written)))
+            .then(|| phrase!("with their batches, the writes carry {} items/s", number(own.written)))
     }
 
     fn on_node(&self, case: &Case) -> Option<(NodeShare, [f64; 2])> {
         Some((self.division(case)?.node?, case.demand.parts[self.part].operations))
+    }
+
+    /// Whether one node with a stated capacity gets every read and every write, so that their shares do not matter.
+    fn has_one_busy_node(&self) -> bool {
+        self.d.node_rate().stated()
+            && self.divisions.iter().all(|(_, own)| own.node.is_some_and(|node| node.weights == [1.0; 2]))
     }
 
     /// Left out where one node gets all requests and states nothing, because it would repeat the whole.
@@ -136,19 +144,20 @@ impl Store<'_> {
         let terms = [(reads, "reads", node.weights[0], asked), (writes, "writes", node.weights[1], node.left)];
         let terms =
             terms.into_iter().filter(|(per_s, ..)| *per_s > 0.0).map(|(per_s, kind, weight, copies)| match () {
-                () if is_even && copies > 1.0 => format!("{} {kind} x {copies}", number(per_s)),
-                () if is_even || is_equal(weight, 1.0) => format!("{} {kind}", number(per_s)),
+                () if is_even && copies > 1.0 => phrase!("{} {kind} x {copies}", number(per_s)),
+                () if is_even || is_equal(weight, 1.0) => phrase!("{} {kind}", number(per_s)),
                 () if weight > 1.0 => {
-                    format!("{} {kind} x {}, because each asks several of its shards", number(per_s), number(weight))
+                    phrase!("{} {kind} x {}, because each asks several of its shards", number(per_s), number(weight))
                 }
                 () if node.is_even && is_equal(weight.recip(), weight.recip().round()) => {
-                    format!("{} {kind} / {} nodes", number(per_s), weight.recip().round())
+                    phrase!("{} {kind} / {} nodes", number(per_s), weight.recip().round())
                 }
-                () => format!("{} of {} {kind}", percent(weight), number(per_s)),
+                () => phrase!("{} of {} {kind}", percent(weight), number(per_s)),
             });
-        let sum = terms.collect_vec().join(" + ");
+        let is_mixed = self.cases.unstated_mix(self.part).is_none();
+        let sum = if is_mixed { terms.joined(" + ") } else { phrase!("{} reads and writes", number(reads + writes)) };
         let (subject, arithmetic) = if is_even {
-            (Subject::Each("node"), format!("({sum}) / {}", count(all, "node")))
+            (Subject::Each("node"), phrase!("({sum}) / {}", count(all, "node")))
         } else {
             (Subject::Busiest("node"), sum)
         };
@@ -168,10 +177,10 @@ impl Store<'_> {
         if let Some((field, has)) = too_few {
             let nodes = ((reads * asked + writes * first.left) / has).ceil().max(first.left + 1.0);
             row.trace.wait_for(field);
-            row.remarks.push(format!("at {} a node, that takes {} or more", rate(has), count(number(nodes), "node")));
+            row.remarks.push(phrase!("at {} a node, that takes {} or more", rate(has), count(number(nodes), "node")));
         }
         if node.groups > 1.0 && d.replication().spans_regions() && !is_even {
-            row.remarks.push("that holds if each region has nodes in proportion to its replicas".to_owned());
+            row.remarks.push(phrase!("that holds if each region has nodes in proportion to its replicas"));
         }
         row.remarks.extend(self.batches(worst.case));
         Some(row.needing(worst, has, &arithmetic))
@@ -198,20 +207,20 @@ impl Store<'_> {
         let is_keyed = hot[kind] > 0.0 && !exceeds(times, hot[kind] * shards + 1.0 - hot[kind]);
         let arithmetic = match hot[kind] {
             share if is_keyed => {
-                format!(
+                phrase!(
                     "{} of one key + {} / {}",
                     rate(all * share),
                     rate(all * (1.0 - share)),
                     count(number(shards), noun)
                 )
             }
-            _ if is_uneven => format!("{} of {}, because some ask several {noun}s", percent(busiest[kind]), rate(all)),
-            _ => format!("{} / {}", rate(all), count(number(shards), noun)),
+            _ if is_uneven => phrase!("{} of {}, because some ask several {noun}s", percent(busiest[kind]), rate(all)),
+            _ => phrase!("{} / {}", rate(all), count(number(shards), noun)),
         };
         let subject = match (is_broker, is_uneven) {
             (true, true) => Subject::Busiest(noun),
             (true, false) => Subject::Each(noun),
-            (false, true) => ["reads of the busiest shard", "writes of the busiest shard"][kind].into(),
+            (false, true) => Subject::OfBusiest(["reads", "writes"][kind], noun),
             (false, false) => ["reads of each shard", "writes of each shard"][kind].into(),
         };
         let (row, has) = Self::supplied(self.row(Resource::Partition, subject, Measure::Rate, cap.at), [has, None]);
@@ -219,7 +228,7 @@ impl Store<'_> {
             hot[kind] > 0.0 && exceeds(hot[kind] * shards + 1.0 - hot[kind], HOT) && worst.case.kind != Kind::Cold;
         let mut row = row.needing(worst, has, &arithmetic);
         row.mean = Some(all / shards);
-        row.remarks.extend(is_keyed.then(|| format!("{} times the mean", number(rounded(times, 2)))));
+        row.remarks.extend(is_keyed.then(|| phrase!("{} times the mean", number(rounded(times, 2)))));
         row.remarks.extend((has.is_some() && cap.origin != Origin::Stated).then(|| self.documented()));
         let consumer = d.queue().and_then(|q| q.worker());
         let is_measured = match consumer {
@@ -235,12 +244,12 @@ impl Store<'_> {
         Some(row)
     }
 
-    fn documented(&self) -> String {
+    fn documented(&self) -> Phrase {
         let size = self.d.stated().item_bytes().as_ref().and_then(|size| size.p50);
-        format!(
+        phrase!(
             "the limit is that of {}{}",
             self.d.product_title(),
-            size.map_or_else(String::new, |size| format!(" for items of {size}"))
+            size.map_or_else(Phrase::new, |size| phrase!(" for items of {size}"))
         )
     }
 
@@ -250,7 +259,7 @@ impl Store<'_> {
         let all = |case: &Case| case.demand.parts[self.part].operations[kind];
         let worst = self.cases.worst(|case| Some(all(case) * hot))?;
         let (arithmetic, subject) = (
-            format!("{} of {}", percent(hot), rate(all(worst.case))),
+            phrase!("{} of {}", percent(hot), rate(all(worst.case))),
             ["reads of the hottest key", "writes of the hottest key"][kind],
         );
         let row =

@@ -12,6 +12,8 @@ pub(crate) enum Subject {
     /// The load of one of several equal units, such as instances or nodes.
     Each(&'static str),
     Busiest(&'static str),
+    /// The reads or the writes of the busiest of them.
+    OfBusiest(&'static str, &'static str),
     /// Threads, a pool, a limiter or a quota: of a service, or of its calls to a callee.
     Gate {
         noun: &'static str,
@@ -41,6 +43,7 @@ impl fmt::Display for Subject {
             Self::Plain(label) | Self::Gate { noun: label, callee: None, is_each: false } => f.write_str(label),
             Self::Each(unit) => write!(f, "each {unit}"),
             Self::Busiest(unit) => write!(f, "busiest {unit}"),
+            Self::OfBusiest(kind, unit) => write!(f, "{kind} of the busiest {unit}"),
             Self::Gate { noun, callee: None, is_each: true } => write!(f, "{noun} of each instance"),
             Self::Gate { noun, callee: Some(callee), is_each: true } => write!(f, "each {noun} for {callee}"),
             Self::Gate { noun, callee: Some(callee), is_each: false } => write!(f, "{noun} for {callee}"),

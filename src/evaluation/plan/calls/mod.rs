@@ -83,7 +83,7 @@ fn sheet(w: &System<'_>, times: &Allotment, passes_deadline: bool) -> Sheet {
     for (place, (c, own)) in w.calls().zip(&times.calls).enumerate().filter(|(_, (_, own))| own.attempts > 0) {
         missing.extend(pools[place].err().map(|field| field.to_string()));
         let (pool, budget) = (pools[place].ok().map(|size| size as u64), (own.attempts > 1).then_some(BUDGET));
-        let (name, because) = (w.graph.path_text(&[place]), own.no_retry.unwrap_or("safe to repeat"));
+        let (name, because) = (w.graph.path_text(&[place]).into_string(), own.no_retry.unwrap_or("safe to repeat"));
         let setting = c.client().map(|product| {
             format!("{} = {}", product.setting.name, own.attempts - u32::from(!product.setting.counts_first))
         });

@@ -18,9 +18,9 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         }
         out.report(rule, &[&d.at], t, |finding| {
             let text = if reason == 0 {
-                format!("{} uses a custom replication protocol, and no reason is stated", d.id)
+                phrase!("{} uses a custom replication protocol, and no reason is stated", d.id)
             } else {
-                format!("{}: the reason for a custom replication protocol is shorter than {REASON} characters", d.id)
+                phrase!("{}: the reason for a custom replication protocol is shorter than {REASON} characters", d.id)
             };
             finding.says(text).fields(["replication.scheme", "replication.custom_reason"]).set(
                 3,
@@ -37,7 +37,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         }
         out.report(rule, &[&x.at], t, |finding| {
             finding
-                .says(format!("{} uses a custom transaction protocol instead of a proven one", x.id))
+                .says(phrase!("{} uses a custom transaction protocol instead of a proven one", x.id))
                 .fields(["protocol"])
                 .set(2, "use an outbox, or a saga if steps must be compensated", "protocol", "outbox")
         });

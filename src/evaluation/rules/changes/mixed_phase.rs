@@ -6,7 +6,7 @@ rule!("CHG-03" "phase-mixes-changes" Warn Justified Operations, "a phase mixes s
 
 /// A phase with what its changes touch.
 struct Phase {
-    name: String,
+    name: Phrase,
     touches: Vec<Touches>,
     changes: Vec<FieldRef>,
     inputs: Provenance,
@@ -19,7 +19,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let mut inputs = out.trace();
         let Some(touches) = inputs.take(c.touches()) else { continue };
         let phase = c.stated().phase().as_ref().map(|p| p.id).or(last);
-        let name = phase.map_or_else(|| "the rollout".to_owned(), |p| format!("phase {p}"));
+        let name = phase.map_or_else(|| phrase!("the rollout"), |p| phrase!("phase {p}"));
         match phases.iter_mut().find(|p| p.name == name) {
             Some(p) => {
                 p.touches.extend(touches);
@@ -38,7 +38,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let at: Vec<&FieldRef> = changes.iter().collect_vec();
         out.report(rule, &at, inputs, |finding| {
             let what: Vec<&str> = touches.iter().map(|t| t.word()).collect_vec();
-            let text = format!("{name} changes {} together: if it fails, the cause is unclear", what.join(" and "));
+            let text = phrase!("{name} changes {} together: if it fails, the cause is unclear", what.joined(" and "));
             let finding = changes.iter().fold(finding.says(text), |finding, at| finding.because(at.field("touches")));
             finding.advise("move each to its own phase, schema first")
         });

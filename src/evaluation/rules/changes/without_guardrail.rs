@@ -12,7 +12,7 @@ fn check(rule: &'static Rule, c: &ChangeView<'_>, out: &mut Out<'_>) {
         return;
     }
     out.report(rule, &[&c.at], Provenance::new(), |finding| {
-        let text = format!("change {} has no {}", c.id, missing.join(" and no "));
+        let text = phrase!("change {} has no {}", c.id, missing.join(" and no "));
         finding.says(text).fields(missing).advise(match *c.stated().kind() {
             Some(ChangeKind::Schema | ChangeKind::Data) => {
                 "use expand, migrate, contract: keep the old format readable and alert on differences"

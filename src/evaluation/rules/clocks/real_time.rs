@@ -85,23 +85,23 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     out.report(rule, &[&d.at], t, |finding| {
         let mut parts = Vec::new();
         if !strict.is_empty() {
-            let names: Vec<String> = strict.iter().map(named).collect_vec();
-            parts.push(format!(
+            let names = strict.iter().map(named).collect_vec();
+            parts.push(phrase!(
                 "{} {} strict serializability, but without commit wait clock skew can reverse the order of writes",
-                names.join(", "),
+                names.joined(", "),
                 agree(strict.len(), "claims", "claim")
             ));
         }
         if !failures.is_empty() {
             let words: Vec<&str> = failures.iter().map(|(_, words)| words.as_str()).collect_vec();
-            parts.push(format!("{}: {}, so reads can be stale and writes lost", d.id, words.join(" and ")));
+            parts.push(phrase!("{}: {}, so reads can be stale and writes lost", d.id, words.joined(" and ")));
         }
         let mut finding = finding
-            .says(parts.join("; "))
+            .says(parts.joined("; "))
             .condition(if strict.is_empty() {
-                format!("a clock can be wrong by more than the bound of {}", show_ms(eps))
+                phrase!("a clock can be wrong by more than the bound of {}", show_ms(eps))
             } else {
-                "commits do not wait for the clock skew".to_owned()
+                phrase!("commits do not wait for the clock skew")
             })
             .fields(["replication.version_source"]);
         let mut lower = Vec::new();

@@ -11,7 +11,7 @@ rule!(
 /// A stated limit on staleness.
 struct Promise {
     /// The claim in words: "orders.get claims read-your-writes".
-    words: String,
+    words: Phrase,
     /// The greatest age that it allows, ms.
     allows: f64,
     /// An invalidation that races with a fill breaks it, too.
@@ -24,7 +24,7 @@ fn of_dataset(d: &DatasetView<'_>) -> Option<Promise> {
     let Or::A(bound) = (*d.stated().staleness_bound())? else { return None };
     let mut trace = Provenance::new();
     trace.take(d.staleness_bound());
-    let words = format!("reads of {} may be at most {bound} stale", d.id);
+    let words = phrase!("reads of {} may be at most {bound} stale", d.id);
     Some(Promise { words, allows: bound.get(), strict: false, at: d.at.field("staleness_bound"), trace })
 }
 
@@ -37,7 +37,7 @@ fn of_read(o: &OperationView<'_>) -> Option<Promise> {
         _ => return of_dataset(&o.dataset),
     };
     let claim = trace.take(o.claimed())?;
-    let words = format!("{} claims {}", named(o), claim.as_noun());
+    let words = phrase!("{} claims {}", named(o), claim.as_noun());
     Some(Promise { words, allows, strict: claim.linearizable(), at: o.at.field("consistency"), trace })
 }
 
@@ -53,7 +53,7 @@ fn of_objectives(c: &CacheView<'_>) -> Option<Vec<Promise>> {
         if !c.operations().1 && !c.serves(s.stated().workload().as_ref()?.id) {
             trace.wait_for(c.at.field("operations"));
         }
-        let words = format!("the objective `{}` allows {threshold} of staleness", s.id);
+        let words = phrase!("the objective `{}` allows {threshold} of staleness", s.id);
         Some(Promise { words, allows: threshold.get(), strict: false, at: s.at.field("threshold"), trace })
     });
     Some(fresh.collect_vec())
@@ -96,32 +96,27 @@ fn check(rule: &'static Rule, c: &CacheView<'_>, out: &mut Out<'_>) {
     let races = invalidation == Some(CacheInvalidation::OnWrite);
     out.report_at(if races { Severity::Warn } else { Severity::Error }, rule, &[&c.at], t, |finding| {
         let stale = match *c.stated().ttl() {
-            _ if races => "old entries between a write and its invalidation".to_owned(),
-            Some(Or::A(ttl)) => format!("entries that are up to {ttl} old"),
-            _ if only_named => "old entries".to_owned(),
-            _ => "entries that no write replaces".to_owned(),
+            _ if races => phrase!("old entries between a write and its invalidation"),
+            Some(Or::A(ttl)) => phrase!("entries that are up to {ttl} old"),
+            _ if only_named => phrase!("old entries"),
+            _ => phrase!("entries that no write replaces"),
         };
         let mut finding = finding
-            .says(format!(
-                "{}, but {}{} returns {stale}",
-                promise.words,
-                if c.id.contains("cache") { "" } else { "the cache " },
-                c.id
-            ))
+            .says(phrase!("{}, but the cache {} returns {stale}", promise.words, c.id))
             .fields(["ttl", "invalidation"])
             .because(promise.at)
             .condition(if may_bypass {
-                "the cache answers this read".to_owned()
+                phrase!("the cache answers this read")
             } else if promise.at.kind == "slo" && !promise.trace.is_proven() {
-                format!("it holds the data of the objective `{}`", promise.at.name())
+                phrase!("it holds the data of the objective `{}`", promise.at.name())
             } else if only_named {
-                "writes do not invalidate its entries".to_owned()
+                phrase!("writes do not invalidate its entries")
             } else {
-                format!("the TTL is above {}", show_ms(promise.allows))
+                phrase!("the TTL is above {}", show_ms(promise.allows))
             });
         if promise.allows >= 2.0 {
             let ttl = round_span(promise.allows / (1.0 + jitter), false);
-            finding = finding.set(0, format!("use a TTL of {ttl}"), "ttl", ttl);
+            finding = finding.set(0, phrase!("use a TTL of {ttl}"), "ttl", ttl);
         }
         let strict = all.iter().filter_map(of_read).any(|p| p.strict);
         let (words, value) = if strict {

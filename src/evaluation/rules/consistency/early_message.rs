@@ -21,7 +21,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let mut t = out.trace();
         t.take(read.read_path());
         out.report(rule, &[&q.at], t, |finding| {
-            let text = format!(
+            let text = phrase!(
                 "{} reads a replica that may not yet have the write behind a message of {}",
                 named(&read),
                 q.id

@@ -21,7 +21,7 @@ fn check(rule: &'static Rule, o: &OperationView<'_>, out: &mut Out<'_>) {
             UnderPartition::AcceptDiverge | UnderPartition::Fail => "accepts conflicting writes",
         };
         finding
-            .says(format!("{} claims {}, but {does} during a partition", named(o), claim.as_noun()))
+            .says(phrase!("{} claims {}, but {does} during a partition", named(o), claim.as_noun()))
             .fields(["under_partition", "consistency"])
             .set(0, "reject the operation during a partition", "under_partition", "fail")
             .set(1, "claim session guarantees only", "consistency", session())

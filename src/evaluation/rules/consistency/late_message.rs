@@ -19,7 +19,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         t.take(write.dataset.semantics());
         out.report(rule, &[&q.at], t, |finding| {
             finding
-                .says(format!("{} keeps no order, so {} can replace a value with an older one", q.id, named(&write)))
+                .says(phrase!("{} keeps no order, so {} can replace a value with an older one", q.id, named(&write)))
                 .fields(["ordering"])
                 .because(write.at.field("kind"))
                 .condition("two messages can write the same item")

@@ -26,7 +26,7 @@ fn check(rule: &'static Rule, o: &OperationView<'_>, out: &mut Out<'_>) {
         let own = o.stated().replication().as_ref().is_some_and(|x| x.scheme.is_some());
         let at = if own { &o.at } else { &o.dataset.at };
         let mut finding = finding
-            .says(format!("{} claims {}, but {why}", named(o), claim.as_noun()))
+            .says(phrase!("{} claims {}, but {why}", named(o), claim.as_noun()))
             .because(at.field("replication.scheme"))
             .fields(["consistency"]);
         if scheme.is_single_leader() {
@@ -49,7 +49,9 @@ fn check(rule: &'static Rule, o: &OperationView<'_>, out: &mut Out<'_>) {
         } else if forked.is_none() {
             finding = super::latest(finding, o);
         } else if o.dataset.has_known_product() {
-            finding = finding.advise("send all reads and writes of an item to one site; they stop while it is down");
+            finding = finding
+                .advise("send all reads and writes of an item to one site")
+                .at_price("they stop while it is down");
         } else {
             finding =
                 finding.set(2, "use a consensus protocol for this operation", "replication.scheme", "consensus_raft");

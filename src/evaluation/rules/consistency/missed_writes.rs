@@ -42,20 +42,20 @@ fn check(rule: &'static Rule, o: &OperationView<'_>, out: &mut Out<'_>) {
         let m = majority(n);
         let fatal = n - m + 1;
         let finding = finding
-            .says(format!("{} claims {}, but {text} (R={reads}, W={writes}, N={n})", named(o), claim.as_noun()))
+            .says(phrase!("{} claims {}, but {text} (R={reads}, W={writes}, N={n})", named(o), claim.as_noun()))
             .because(r.at.field("replication.r"))
             .because(r.at.field("replication.w"))
             .condition(format!("R + W is at most N, here {reads} + {writes} of {n}"))
             .fields(["consistency"])
             .fix(
                 1,
-                format!(
-                    "use overlapping quorums of {m} for reads and writes; \
-                     each request then waits for {m} of {n} replicas and fails if {fatal} {} down",
-                    agree(fatal, "is", "are")
-                ),
+                format!("use overlapping quorums of {m} for reads and writes"),
                 vec![counted(o, "replication.r", m), counted(o, "replication.w", m)],
-            );
+            )
+            .at_price(format!(
+                "each request then waits for {m} of {n} replicas and fails if {fatal} {} down",
+                agree(fatal, "is", "are")
+            ));
         let finding = if r.n().value == Some(2) {
             let quorums = vec![counted(o, "replication.r", 2), counted(o, "replication.w", 2)];
             let words = "add a third replica, and use overlapping quorums of 2 for reads and writes";
@@ -84,7 +84,7 @@ fn expressions(rule: &'static Rule, o: &OperationView<'_>, mut t: Provenance, ou
     }
     out.report(rule, &[&o.at], t, |finding| {
         finding
-            .says(format!("{} claims {}, but {apart}", named(o), claim.as_noun()))
+            .says(phrase!("{} claims {}, but {apart}", named(o), claim.as_noun()))
             .because(r.at.field("replication.quorum"))
             .fields(["consistency"])
             .fix(1, "use majority quorums", vec![Edit::unset(r.at.field("replication.quorum").to_string())])

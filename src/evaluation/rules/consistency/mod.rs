@@ -70,7 +70,7 @@ fn latest(finding: Finding, o: &OperationView<'_>) -> Finding {
     let Some(path) = at_the_source(o) else { return finding };
     let r = o.dataset.replication();
     if r.can(Ability::DelayedSearch) {
-        return finding.advise("read from the system of record; a search sees a write only after a refresh");
+        return finding.advise("read from the system of record").at_price("a search sees a write only after a refresh");
     }
     let words = if r.can(Ability::NoInstances) {
         "ask for strongly consistent reads"

@@ -16,7 +16,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     }
     out.report(rule, &[&d.at], t, |finding| {
         finding
-            .says(format!("{} is a system of record without a stated invariant", d.id))
+            .says(phrase!("{} is a system of record without a stated invariant", d.id))
             .because(at)
             .fields(["system_of_record"])
             .advise("state a condition that must always hold, such as \"an order number is used once\"")

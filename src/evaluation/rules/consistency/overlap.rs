@@ -66,7 +66,7 @@ fn check(rule: &'static Rule, o: &OperationView<'_>, out: &mut Out<'_>) {
     }
     t.any_of(&reasons);
     out.report(rule, &[&o.at], t, |finding| {
-        let finding = finding.says(format!("{} claims {}, but {}", named(o), claim.as_noun(), why.join("; ")));
+        let finding = finding.says(phrase!("{} claims {}, but {}", named(o), claim.as_noun(), why.join("; ")));
         let finding = at.into_iter().fold(finding, Finding::because).fields(["consistency"]);
         // A majority of two replicas would stop with the first lost machine.
         let (weight, first, third) = if r.n().value == Some(2) {

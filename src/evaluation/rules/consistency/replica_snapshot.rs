@@ -39,7 +39,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
                 ("the replicas that it reads lag behind acknowledged writes", "serializable")
             };
             let found = finding
-                .says(format!("{} claims {}, but {why}", named(&o), claim.in_prose()))
+                .says(phrase!("{} claims {}, but {why}", named(&o), claim.in_prose()))
                 .because(read_path_of(&o).field("replication.read_path"))
                 .fields(["consistency"]);
             latest(found, &o).set(2, format!("claim {} only", weaker.replace('_', " ")), "consistency", weaker)

@@ -19,7 +19,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         }
         out.report(rule, &[&o.at], t, |finding| {
             let found = finding
-                .says(format!(
+                .says(phrase!(
                     "{} claims {}, but its next read can reach a replica that is behind",
                     named(&o),
                     claim.as_noun()

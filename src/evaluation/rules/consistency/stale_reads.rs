@@ -44,7 +44,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         out.report(rule, &[&o.at], t, |finding| {
             let bounded = table([("bounded", "5s")]);
             let found = finding
-                .says(format!("{} claims {}, but {why}", named(&o), claim.as_noun()))
+                .says(phrase!("{} claims {}, but {why}", named(&o), claim.as_noun()))
                 .because(read_path_of(&o).field("replication.read_path"))
                 .fields(["consistency"]);
             latest(found, &o).fix(

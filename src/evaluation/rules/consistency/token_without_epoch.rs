@@ -19,10 +19,11 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     }
     out.report(rule, &[&d.at], t, |finding| {
         let text = "after a failover that loses writes, the index in a session token can identify another write";
-        finding.about(text).because(at.field("replication.session_token")).fields(["replication.scheme"]).fix(
-            2,
-            "add the term to the token; if it differs, read from the leader",
-            vec![set(at, "replication.session_token", "epoch_index")],
-        )
+        finding
+            .about(text)
+            .because(at.field("replication.session_token"))
+            .fields(["replication.scheme"])
+            .fix(2, "add the term to the token", vec![set(at, "replication.session_token", "epoch_index")])
+            .at_price("if it differs, read from the leader")
     });
 }

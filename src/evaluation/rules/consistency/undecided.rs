@@ -38,9 +38,9 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         finding
             .fields(answers.iter().map(|(field, ..)| *field))
             .says(if r.is_described() {
-                format!("{} is replicated, but no priority is stated: {open}", d.id)
+                phrase!("{} is replicated, but no priority is stated: {open}", d.id)
             } else {
-                format!("no priority is stated for the replicas that {} may have: {open}", d.id)
+                phrase!("no priority is stated for the replicas that {} may have: {open}", d.id)
             })
             .fix(
                 0,

@@ -8,7 +8,7 @@ rule!("CON-08" "invariant-without-coordination" Error Justified Data, "an invari
 /// An operation that can violate invariants of its dataset: each with its place in the list.
 struct Unguarded<'a> {
     operation: OperationView<'a>,
-    why: String,
+    why: Phrase,
     invariants: Vec<(usize, &'a Invariant)>,
     inputs: Provenance,
 }
@@ -68,12 +68,12 @@ fn eventual(o: &OperationView<'_>) -> bool {
 }
 
 /// Why a guard does not cover an operation.
-fn unguarded(w: &System<'_>, guard: InvariantGuard, o: &OperationView<'_>) -> Option<String> {
+fn unguarded(w: &System<'_>, guard: InvariantGuard, o: &OperationView<'_>) -> Option<Phrase> {
     let carried = carried_by(w, o).is_some();
     match guard {
-        InvariantGuard::None if !carried => Some("runs without a guard or transaction".to_owned()),
-        InvariantGuard::Transaction if !carried => Some("is not part of a transaction".to_owned()),
-        _ if eventual(o) => Some(format!("is eventually consistent, so {} can miss other writes", guard.in_prose())),
+        InvariantGuard::None if !carried => Some(phrase!("runs without a guard or transaction")),
+        InvariantGuard::Transaction if !carried => Some(phrase!("is not part of a transaction")),
+        _ if eventual(o) => Some(phrase!("is eventually consistent, so {} can miss other writes", guard.in_prose())),
         _ => None,
     }
 }
@@ -92,7 +92,7 @@ fn report(rule: &'static Rule, dataset: &FieldRef, f: Unguarded<'_>, out: &mut O
             }
         }
         finding
-            .says(format!("{} can violate {}: it {}", named(o), names.join(" and "), f.why))
+            .says(phrase!("{} can violate {}: it {}", named(o), names.join(" and "), f.why))
             .because(dataset.field("invariants"))
             .fields(["consistency"])
             .fix(2, "give each site a share of the quantity (escrow)", escrow)

@@ -17,10 +17,10 @@ fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
         t.take(o.claimed());
     }
     out.report(rule, &[&x.at], t, |finding| {
-        let names: Vec<String> = unmet.iter().map(|(_, o)| named(o)).collect_vec();
-        let text = format!(
+        let names: Vec<Phrase> = unmet.iter().map(|(_, o)| named(o)).collect_vec();
+        let text = phrase!(
             "{} {} {}, but {} uses {}, which allows {}",
-            names.join(", "),
+            names.iter().joined(", "),
             agree(names.len(), "claims", "claim"),
             most.in_prose(),
             x.id,

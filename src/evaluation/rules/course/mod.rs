@@ -7,6 +7,8 @@ mod summary;
 pub(super) use joining::join;
 pub(crate) use summary::{REMAINING, Summary, phase_words};
 
+use super::FixWords;
+use crate::text::{Phrase, phrase};
 use std::collections::HashMap;
 use std::sync::Arc;
 
@@ -50,11 +52,12 @@ impl Finding {
     /// Call it once the message is set.
     #[must_use]
     pub(super) fn in_phase(self, phase: Id) -> Self {
-        self.during(phase, "")
+        self.during(phase, &Phrase::new())
     }
 
-    fn during(mut self, phase: Id, moment: &str) -> Self {
-        self.text = format!("in phase {phase}{}{moment}: {}", if moment.is_empty() { "" } else { ", " }, self.text);
+    fn during(mut self, phase: Id, moment: &Phrase) -> Self {
+        let separator = if moment.is_empty() { "" } else { ", " };
+        self = self.at_time(phrase!("in phase {phase}{separator}{moment}"));
         self.trace.attach(InPhase { phase, is_passing: true });
         self
     }
@@ -120,21 +123,29 @@ pub(crate) fn problems_of(brief: &Brief, simulates: Simulates) -> Vec<FindingSum
     problems(&Judged::new(brief, Method::new(None, simulates)))
 }
 
-fn worded(brief: &Brief, simulates: Simulates, keys: &[&FindingSummary]) -> Vec<Finding> {
+fn worded(brief: &Brief, method: Method, keys: &[&FindingSummary]) -> Vec<Finding> {
     if keys.is_empty() {
         return Vec::new();
     }
-    let judged = Judged::new(brief, Method::new(None, simulates));
+    let judged = Judged::new(brief, method);
     in_full(&judged.system, judged.figures(), None, judged.findings(), keys)
 }
 
 /// A fix of a phase whose edits of running parts take effect one phase earlier, so that they hold throughout it.
-fn prepared(timeline: &Timeline<'_>, place: usize, before: &Brief, fix: &Fix) -> Option<Fix> {
+fn prepared(
+    timeline: &Timeline<'_>,
+    place: usize,
+    before: &Brief,
+    finding: &Finding,
+    fix: &Fix,
+) -> Option<(Fix, FixWords)> {
     let (earlier, phase) = (timeline.phases[place.checked_sub(1)?], timeline.phases[place]);
     let (old, new): (Vec<Edit>, Vec<Edit>) = fix.edits.iter().cloned().partition(|edit| before.has(edit.path()));
     let first = Some(timeline.file.filed_in(earlier, &old)).filter(|edits| !edits.is_empty())?;
     let edits = [first, timeline.file.filed_in(phase, &new)].concat();
-    Some(Fix { text: format!("already in phase {earlier}, {}", fix.text), edits, ..fix.clone() })
+    let words = finding.words_of(fix);
+    let words = FixWords { action: phrase!("already in phase {earlier}, {}", words.action), ..words };
+    Some((Fix { edits, ..fix.clone() }, words))
 }
 
 impl Course {
@@ -143,9 +154,9 @@ impl Course {
         let (states, orphans): (Vec<_>, Vec<_>) =
             (0..=timeline.phases.len()).map(|end| timeline.state(&timeline.within(..end))).unzip();
         // Most phases of a move leave the system as it is.
-        let judge = |place: usize| {
-            (place == 0 || states[place] != states[place - 1]).then(|| problems_of(&states[place], simulates))
-        };
+        let is_new = |place: &usize| *place == 0 || states[*place] != states[*place - 1];
+        let method = Method::new(None, simulates).among((0..states.len()).filter(is_new).count());
+        let judge = |place: usize| is_new(&place).then(|| problems(&Judged::new(&states[place], method)));
         let mut found: Vec<Vec<FindingSummary>> = Vec::new();
         for own in crate::parallel::map(states.len(), crate::parallel::PAIR, judge) {
             found.push(own.or_else(|| found.last().cloned()).unwrap_or_default());
@@ -162,11 +173,15 @@ impl Course {
             let (lasting, passing): (Vec<_>, Vec<_>) = new.partition(|key| last.covers(key));
             course.since.extend(lasting.iter().map(|key| (key.text(), phase)));
             let passing = passing.into_iter().filter(|key| key.grade().is_proven()).collect_vec();
-            for mut finding in worded(&states[place + 1], simulates, &passing) {
-                let early = finding.fixes.iter().filter_map(|fix| prepared(&timeline, place, &states[place], fix));
-                let early: Vec<Fix> = early.collect_vec();
+            for mut finding in worded(&states[place + 1], method, &passing) {
+                let early =
+                    finding.fixes.iter().filter_map(|fix| prepared(&timeline, place, &states[place], &finding, fix));
+                let early = early.collect_vec();
                 finding.fixes.iter_mut().for_each(|fix| fix.edits = timeline.file.filed_in(phase, &fix.edits));
-                finding.fixes.extend(early);
+                for (fix, words) in early {
+                    finding.fixes.push(fix);
+                    finding.reword_fix(finding.fixes.len() - 1, words);
+                }
                 // A state has all its calls in full, but a canary divides the requests between an old and a new path.
                 let is_partial =
                     timeline.file.phase.get(&phase).and_then(|own| own.share).is_some_and(|share| share.get() < 1.0);
@@ -182,12 +197,13 @@ impl Course {
                 course.pass(
                     finding
                         .in_phase(phase)
-                        .advise("reorder the phases; `dsbench plan --rollout` looks for a safe order"),
+                        .advise("reorder the phases")
+                        .at_price("`dsbench plan --rollout` looks for a safe order"),
                 );
             }
             orphans[place + 1].iter().for_each(|orphan| course.orphan(phase, orphan, false));
             for half in timeline.halfway(place, &states[place], &states[place + 1]) {
-                course.judge_halfway(phase, &half, &[&known[place], &known[place + 1], last], simulates);
+                course.judge_halfway(phase, &half, &[&known[place], &known[place + 1], last], method);
             }
             course.note_dropped_data(&timeline, place, &states[place]);
         }
@@ -226,14 +242,14 @@ impl Course {
     }
 
     /// Only errors count, since a state that lasts for minutes needs no margin.
-    fn judge_halfway(&mut self, phase: Id, half: &Halfway, known: &[&Problems<'_>], simulates: Simulates) {
+    fn judge_halfway(&mut self, phase: Id, half: &Halfway, known: &[&Problems<'_>], method: Method) {
         half.orphans.iter().filter(|orphan| orphan.is_removed).for_each(|orphan| self.orphan(phase, orphan, true));
-        let found = problems_of(&half.brief, simulates);
+        let found = problems(&Judged::new(&half.brief, method));
         let new = found
             .iter()
             .filter(|key| key.grade() == Grade::Error && !known.iter().any(|state| state.covers(key)))
             .collect_vec();
-        for finding in worded(&half.brief, simulates, &new) {
+        for finding in worded(&half.brief, method, &new) {
             let mut finding = Finding { fixes: Vec::new(), ..finding };
             let advice = if let Some(id) = half.group {
                 let field = FieldRef::entity("dataset", &id).field("replication.reconfig");
@@ -247,12 +263,12 @@ impl Course {
                 "change all voters in one step with joint consensus, or go through a spare failure domain"
             } else if finding.rule == &VIOLATED {
                 let (text, repair) = (
-                    "the old flows fail on the data that the new ones write".to_owned(),
+                    phrase!("the old flows fail on the data that the new ones write"),
                     "first release readers that take both forms",
                 );
                 self.no_return.push((
                     finding.at[0],
-                    Failure { text, phase, inputs: Provenance::new(), repair: repair.to_owned(), story: None },
+                    Failure { text, phase, inputs: Provenance::new(), repair: repair.into(), story: None },
                 ));
                 repair
             } else {
@@ -269,7 +285,7 @@ impl Course {
             if crate::model::system::hazards::is_record(dataset)
                 && timeline.within(place..=place).contains(&&Alteration::Remove(format!("dataset.{id}")))
             {
-                let (text, repair) = (format!("the data of {id} is gone"), format!("keep {id} for longer"));
+                let (text, repair) = (phrase!("the data of {id} is gone"), phrase!("keep {id} for longer"));
                 let failure =
                     Failure { text, phase: timeline.phases[place], inputs: Provenance::new(), repair, story: None };
                 self.no_return.push((FieldRef::entity("dataset", id), failure));

@@ -1,5 +1,6 @@
 //! The phases of a change with their lengths and problems, as every output lists them.
 
+use crate::text::{Joined, Named, Phrase, phrase};
 use serde::Serialize;
 
 use super::{Course, course};
@@ -23,7 +24,7 @@ pub(crate) struct Summary {
 #[derive(Debug, Clone, Serialize)]
 pub(crate) struct PhaseSummary {
     pub id: &'static str,
-    pub does: String,
+    pub does: Phrase,
     pub duration_ms: Option<f64>,
     pub gate: Option<String>,
     pub rollback: Option<String>,
@@ -35,44 +36,44 @@ pub(crate) struct PhaseSummary {
 #[derive(Debug, Clone, Serialize)]
 pub(crate) struct NoReturn {
     pub phase: &'static str,
-    pub why: String,
+    pub why: Phrase,
 }
 
 #[derive(Debug, Clone, Serialize)]
 pub(crate) struct ProblemOfToday {
     pub key: String,
-    pub text: String,
+    pub text: Phrase,
     pub repaired_in: Option<&'static str>,
 }
 
-fn step_words(kind: PhaseKind, [from, to]: &[String; 2]) -> String {
+fn step_words(kind: PhaseKind, [from, to]: &[Phrase; 2]) -> Phrase {
     match kind {
-        PhaseKind::Replicate => format!("log the changes of {from}"),
-        PhaseKind::DualWrite => format!("write to {from}, then to {to}"),
-        PhaseKind::Backfill => format!("copy all rows to {to}"),
-        PhaseKind::Compare => format!("compare {from} and {to}"),
-        PhaseKind::PauseWrites => "pause the writes".to_owned(),
-        PhaseKind::CatchUp => format!("apply the log to {to}"),
-        PhaseKind::SwitchReads => format!("read from {to}"),
-        PhaseKind::SwitchWrites => format!("write to {to}"),
-        PhaseKind::ReplicateBack => format!("replicate {to} back to {from}"),
-        _ => format!("remove {from}"),
+        PhaseKind::Replicate => phrase!("log the changes of {from}"),
+        PhaseKind::DualWrite => phrase!("write to {from}, then to {to}"),
+        PhaseKind::Backfill => phrase!("copy all rows to {to}"),
+        PhaseKind::Compare => phrase!("compare {from} and {to}"),
+        PhaseKind::PauseWrites => phrase!("pause the writes"),
+        PhaseKind::CatchUp => phrase!("apply the log to {to}"),
+        PhaseKind::SwitchReads => phrase!("read from {to}"),
+        PhaseKind::SwitchWrites => phrase!("write to {to}"),
+        PhaseKind::ReplicateBack => phrase!("replicate {to} back to {from}"),
+        _ => phrase!("remove {from}"),
     }
 }
 
 /// The step of a phase in words.
-pub(crate) fn phase_words(timeline: &Timeline<'_>, rows: &[Row], place: usize) -> String {
-    let Some(&id) = timeline.phases.get(place) else { return String::new() };
+pub(crate) fn phase_words(timeline: &Timeline<'_>, rows: &[Row], place: usize) -> Phrase {
+    let Some(&id) = timeline.phases.get(place) else { return Phrase::new() };
     let rows = || rows.iter().filter(|row| row.phase == Some(id));
     let steps = timeline.file.r#move.keys().filter_map(|own| {
         let (_, kind) = timeline.steps_of(*own).into_iter().find(|(own, _)| *own == place)?;
         (kind != PhaseKind::Cleanup || rows().all(|row| row.kind != RowKind::Removed))
             .then(|| step_words(kind, &timeline.names_of(*own)))
     });
-    let steps: Vec<String> = steps.collect_vec();
+    let steps = steps.collect_vec();
     let others = rows().filter(|row| row.kind != RowKind::Moved || steps.is_empty()).map(|row| row.words.clone());
-    let share = timeline.file.phase.get(&id).and_then(|own| own.share).map(|share| format!("{share} of the traffic"));
-    others.chain(steps.iter().cloned()).chain(share).collect_vec().join("; ")
+    let share = timeline.file.phase.get(&id).and_then(|own| own.share).map(|share| phrase!("{share} of the traffic"));
+    others.chain(steps.iter().cloned()).chain(share).joined("; ")
 }
 
 impl Course {
@@ -100,13 +101,13 @@ impl Course {
 }
 
 /// A call is named by its ends of today, since the change can lead it elsewhere.
-fn problem_words(key: &super::FindingSummary, today: &System<'_>) -> String {
+fn problem_words(key: &super::FindingSummary, today: &System<'_>) -> Phrase {
     let headline = key.rule.headline_for(&key.at, today);
     let Some(at) = key.at.first().filter(|at| at.id.is_some() && headline == key.rule.title) else { return headline };
     let call = today.call(at.name()).filter(|call| call.at == *at);
     match call.and_then(|call| call.caller().zip(call.callee())) {
-        Some((from, to)) => format!("{headline} (calls from {} to {})", from.id, to.id),
-        None => format!("{headline} ({})", at.name()),
+        Some((from, to)) => phrase!("{headline} (calls from {} to {})", from.id, to.id),
+        None => phrase!("{headline} ({})", at.name()),
     }
 }
 
@@ -115,18 +116,23 @@ impl Summary {
     pub fn new(system: &System<'_>, findings: &[Finding]) -> Option<Self> {
         let (course, timeline) = (course(system)?, Timeline::new(system.written()));
         let rows = timeline.rows();
-        let calculated = course.no_return.first().map(|(_, own)| (own.phase, own.text.as_str()));
+        let calculated = course.no_return.first().map(|(_, own)| (own.phase, own.text.clone()));
         let is_marked =
             |id: &&Id| timeline.file.get(&format!("phase.{id}.rollback.point_of_no_return")) == Some(true.into());
-        let stated = course.phases.iter().find(is_marked).map(|id| (*id, "the brief states so"));
+        let stated = course.phases.iter().find(is_marked).map(|id| (*id, Phrase::from("the brief states so")));
         let before = std::cell::LazyCell::new(|| System::new(&course.states[0]));
         // A problem that outlasts its store has moved with the data.
         let moved = |key: &super::FindingSummary| {
             let at = key.at.first().filter(|at| at.kind == "dataset" && system.dataset(at.name()).is_none())?;
             let mut ends = timeline.file.r#move.keys().filter_map(|id| timeline.ends_of(*id));
-            ends.find(|(from, _)| at.id == Some(*from)).map(|(_, to)| format!(", and {to} has the same problem"))
+            ends.find(|(from, _)| at.id == Some(*from)).map(|(_, to)| phrase!(", and {to} has the same problem"))
         };
-        let today = course.today.iter().map(|(key, phase)| ProblemOfToday {
+        // The phases get fewer runs than the target, which can clear what their arithmetic suspects.
+        let is_cleared = |(key, phase): &&(super::FindingSummary, Option<Id>)| {
+            let is_reported = |finding: &Finding| finding.rule == key.rule && finding.grade().is_proven();
+            phase.is_none() && key.rule.topic.is_simulated() && !findings.iter().any(is_reported)
+        };
+        let today = course.today.iter().filter(|own| !is_cleared(own)).map(|(key, phase)| ProblemOfToday {
             key: key.text(),
             text: problem_words(key, &before) + &moved(key).filter(|_| phase.is_none()).unwrap_or_default(),
             repaired_in: phase.map(|id| id.text()),
@@ -145,14 +151,14 @@ impl Summary {
                 .into_iter()
                 .chain(stated)
                 .min_by_key(|(id, _)| timeline.place(*id))
-                .map(|(id, why)| NoReturn { phase: id.text(), why: why.to_owned() }),
+                .map(|(id, why)| NoReturn { phase: id.text(), why }),
             pause_ms: course.moves.iter().filter_map(|own| own.times.pause).reduce(f64::max),
             today: today.collect_vec(),
         })
     }
 
     /// The length, the pause, the way back, and the fate of today's problems.
-    pub fn sentences(&self) -> Vec<String> {
+    pub fn sentences(&self) -> Vec<Phrase> {
         let known = self.phases.iter().filter_map(|phase| phase.duration_ms).reduce(|a, b| a + b);
         let least = if self.phases.iter().all(|phase| phase.duration_ms.is_some()) { "" } else { "at least " };
         let (repaired, remaining): (Vec<_>, Vec<_>) = self.today.iter().partition(|own| own.repaired_in.is_some());
@@ -160,19 +166,18 @@ impl Summary {
         let repaired = repaired.into_iter().filter(|own| !own.key.starts_with("MET-")).collect_vec();
         let list = |label: &str, all: Vec<&ProblemOfToday>| {
             (!all.is_empty()).then(|| {
-                format!(
+                phrase!(
                     "{label}: {}.",
-                    Vec::from_iter(all.iter().map(|own| own.text.as_str()).collect::<indexmap::IndexSet<_>>())
-                        .join("; ")
+                    Vec::from_iter(all.iter().map(|own| &own.text).collect::<indexmap::IndexSet<_>>()).joined("; ")
                 )
             })
         };
         let all = [
-            known.map(|ms| format!("The change takes {least}{}.", roughly(ms))),
-            self.pause_ms.map(|ms| format!("Writes pause for {}.", roughly(ms))),
+            known.map(|ms| phrase!("The change takes {least}{}.", roughly(ms))),
+            self.pause_ms.map(|ms| phrase!("Writes pause for {}.", roughly(ms))),
             self.point_of_no_return
                 .as_ref()
-                .map(|own| format!("The point of no return is the phase {}: {}.", own.phase, own.why)),
+                .map(|own| phrase!("The point of no return is the phase {}: {}.", Named(own.phase), own.why)),
             list("The change repairs these problems of today", repaired),
             list(REMAINING, remaining),
         ];

@@ -275,7 +275,7 @@ impl Allotment {
         for (place, x) in w.workloads().enumerate() {
             if let Some((entry, deadline)) = w.graph.reach[place].entry.zip(x.deadline().value) {
                 rooms[place][entry] = deadline.get();
-                self.shortfalls.extend(self.shortfall(w, *x.id, entry, deadline.get()));
+                self.shortfalls.extend(self.shortfall(w, *x.id, entry, deadline.get()).map(Phrase::into_string));
             }
         }
         let callers: indexmap::IndexSet<usize> = w.graph.callers_first().map(|link| link.from).collect();
@@ -309,7 +309,7 @@ impl Allotment {
         }
     }
 
-    fn shortfall(&self, w: &System<'_>, id: Id, entry: usize, deadline: f64) -> Option<String> {
+    fn shortfall(&self, w: &System<'_>, id: Id, entry: usize, deadline: f64) -> Option<Phrase> {
         let needed =
             Some(self.of_service(w, entry, &awaited(w, entry, Some(&id))).1.least).filter(|ms| *ms > deadline)?;
         let time = |one: &Awaited| one.turns.unwrap_or(1.0) * self.calls[one.call].need.least;
@@ -317,7 +317,7 @@ impl Allotment {
         let path: Vec<usize> =
             std::iter::successors(Some(longest(entry)?), |one| longest(one.to)).map(|one| one.call).collect_vec();
         let [needed, deadline, lack] = [needed, deadline, needed - deadline].map(show_ms);
-        Some(format!(
+        Some(phrase!(
             "{id} has a deadline of {deadline}, but the p99 of its calls add up to {needed}: {lack} are missing. The longest path is {}.",
             w.graph.path_text(&path)
         ))

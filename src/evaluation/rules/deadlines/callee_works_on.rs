@@ -32,7 +32,7 @@ fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
     t.take(call.timeout());
     out.report(rule, &[&s.at], t, |finding| {
         let (shorter, seconds) = (round_span(longest, false), |ms: f64| show_short(ms / 1000.0));
-        let text = format!(
+        let text = phrase!(
             "a request may take {}s, but {} gives up after {}s; work continues after the caller has reported a failure",
             seconds(limit.get()),
             call.id,

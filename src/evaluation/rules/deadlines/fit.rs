@@ -17,8 +17,8 @@ pub(super) fn with_fixes(finding: Finding, w: &System<'_>, c: &CallView<'_>, own
     let (edits, raised) = longer(w, c, own);
     let fewer = fewer_attempts(w, c, own);
     let text = match (fewer, raised) {
-        (Some(n), None) => Some((0, format!("make {}", crate::text::count(n, "attempt")))),
-        (Some(_), Some(raised)) => Some((1, format!("make one attempt, and {raised}"))),
+        (Some(n), None) => Some((0, phrase!("make {}", crate::text::count(n, "attempt")))),
+        (Some(_), Some(raised)) => Some((1, phrase!("make one attempt, and {raised}"))),
         (None, raised) => raised.map(|text| (1, text)),
     };
     let mut fixes = shorter(w, c, own).into_iter().map(|(text, edits)| (0, text, edits)).collect_vec();
@@ -28,24 +28,24 @@ pub(super) fn with_fixes(finding: Finding, w: &System<'_>, c: &CallView<'_>, own
     let retries_conflicts = c.stated().retry_on().as_ref().is_some_and(|on| on.contains(&RetryOn::Conflict));
     let finding = fixes.into_iter().fold(finding, |finding, (weight, text, edits)| {
         let loses_them = retries_conflicts && edits.contains(&set(&c.at, "attempts", 1));
-        finding.fix(weight, text + if loses_them { "; a conflict then fails the call" } else { "" }, edits)
+        finding.fix(weight, text, edits).at_price(if loses_them { "a conflict then fails the call" } else { "" })
     });
     finding.fix(2, "propagate the remaining time, and start no attempt too late", inherited(w, c))
 }
 
 /// A timeout that healthy calls meet, shorter if the attempts must end before a caller gives up; with the reason.
-pub(super) fn suggested(w: &System<'_>, c: &CallView<'_>) -> (Span, String) {
+pub(super) fn suggested(w: &System<'_>, c: &CallView<'_>) -> (Span, Phrase) {
     let (usual, why) = proposed(w, c);
     let mut t = Provenance::new();
     let (Some(wait), Some((left, who))) = (wait_of(c, &mut t), left_for(w, c, &mut t)) else {
-        return (usual, why.to_owned());
+        return (usual, why.into());
     };
     let room = super::allotment::allotted(w, c).map_or(left, super::allotment::Allotted::total).min(0.9 * left);
     let each = timeout_that_fits(room, wait.attempts, &wait.backoff).ok().flatten().and_then(down);
     let each = each.filter(|each| may_shorten(w, c, usual.get(), each.get()));
     // No attempt is of use once the caller has given up.
     let fits = each.or_else(|| down(room).filter(|one| one.get() > callee_p99(c)));
-    fits.filter(|fits| fits.get() < usual.get()).map_or((usual, why.to_owned()), |fits| (fits, who.describe(w)))
+    fits.filter(|fits| fits.get() < usual.get()).map_or((usual, why.into()), |fits| (fits, who.describe(w)))
 }
 
 /// Whether the timeout of a call may fall from `from` to `to` ms.
@@ -74,7 +74,7 @@ pub(super) fn fewer_attempts(w: &System<'_>, c: &CallView<'_>, timeout: f64) -> 
 }
 
 /// Shorter timeouts that fit: for all attempts, and for one.
-fn shorter(w: &System<'_>, c: &CallView<'_>, own: f64) -> Vec<(String, Vec<Edit>)> {
+fn shorter(w: &System<'_>, c: &CallView<'_>, own: f64) -> Vec<(Phrase, Vec<Edit>)> {
     let mut t = Provenance::new();
     let (Some(wait), Some((left, _))) = (wait_of(c, &mut t), left_for(w, c, &mut t)) else { return Vec::new() };
     // Without a reserve, a tenth is left for the caller itself.
@@ -87,14 +87,14 @@ fn shorter(w: &System<'_>, c: &CallView<'_>, own: f64) -> Vec<(String, Vec<Edit>
         && let Some(each) = down(each).filter(suits)
     {
         let edits = vec![set(&c.at, "timeout", each.to_string())];
-        out.push((format!("set the timeout to {each}, so that all {attempts} attempts fit"), edits));
+        out.push((phrase!("set the timeout to {each}, so that all {attempts} attempts fit"), edits));
     }
     // The caller gives up before this timeout anyway, so only a callee that is known to be slower rules it out.
     if let Some(one) = down(room).filter(|one| own >= left && one.get() > healthy(w, c)) {
         let timeout = set(&c.at, "timeout", one.to_string());
         out.push(match attempts {
-            1 => (format!("set the timeout to {one}"), vec![timeout]),
-            _ => (format!("make one attempt of {one}"), vec![set(&c.at, "attempts", 1), timeout]),
+            1 => (phrase!("set the timeout to {one}"), vec![timeout]),
+            _ => (phrase!("make one attempt of {one}"), vec![set(&c.at, "attempts", 1), timeout]),
         });
     }
     out
@@ -102,7 +102,7 @@ fn shorter(w: &System<'_>, c: &CallView<'_>, own: f64) -> Vec<(String, Vec<Edit>
 
 /// Keeps the timeout of a call: drops the attempts that do not fit, and raises the limits above until one does. Returns
 /// the edits, and the raised limits in words.
-fn longer(w: &System<'_>, c: &CallView<'_>, own: f64) -> (Vec<Edit>, Option<String>) {
+fn longer(w: &System<'_>, c: &CallView<'_>, own: f64) -> (Vec<Edit>, Option<Phrase>) {
     let mut edits: IndexMap<FieldRef, Value> = IndexMap::new();
     let mut open = Vec::from_iter(make_room(w, c, own, &mut edits));
     let mut needed: foldhash::HashMap<usize, f64> = foldhash::HashMap::default();
@@ -112,10 +112,7 @@ fn longer(w: &System<'_>, c: &CallView<'_>, own: f64) -> (Vec<Edit>, Option<Stri
             continue;
         }
         if edits.len().max(needed.len()) > MOST_RAISED {
-            return (
-                Vec::new(),
-                Some("let all callers above it wait longer, as `dsbench plan --calls` does".to_owned()),
-            );
+            return (Vec::new(), Some("let all callers above it wait longer, as `dsbench plan --calls` does".into()));
         }
         needed.insert(service, ms);
         let raised = up(1.1 * ms);
@@ -142,11 +139,11 @@ fn longer(w: &System<'_>, c: &CallView<'_>, own: f64) -> (Vec<Edit>, Option<Stri
     let longest = longest.map_or_else(String::new, |time| format!(", up to {time}"));
     let mut limits = edits.keys().filter(|at| at.field != "attempts");
     let words = limits.next().map(|first| {
-        let name = first.id.map_or_else(String::new, |id| id.to_string());
+        let name = first.name();
         let more = if limits.any(|at| at.id != first.id) { " and its callers" } else { "" };
         match first.field {
-            "timeout" => format!("let {name}{more} wait longer{longest}"),
-            _ => format!("extend the deadline of {name}{more}"),
+            "timeout" => phrase!("let {name}{more} wait longer{longest}"),
+            _ => phrase!("extend the deadline of {name}{more}"),
         }
     });
     (edits.into_iter().map(|(at, value)| Edit::set(at.to_string(), value)).collect_vec(), words)

@@ -22,9 +22,9 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 DeadlineSource::None => ("has no deadline", "deadline.source"),
                 _ => ("does not propagate its deadline", "deadline.propagate"),
             };
-            let callee = c.stated().to().as_ref().map_or("the callee", |to| &to.id);
+            let callee = c.stated().to().as_ref().map_or_else(|| "the callee".into(), |to| Phrase::of(to.id));
             finding
-                .says(format!("{} {what}, so {callee} continues to work after the caller has given up", c.id))
+                .says(phrase!("{} {what}, so {callee} continues to work after the caller has given up", c.id))
                 .fields([field])
                 .fix(
                     2,

@@ -64,9 +64,9 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                     p.at,
                     p.at.field("timeout"),
                     if own > ms {
-                        format!("{} already gives up after {}", p.id, show_ms(ms))
+                        phrase!("{} already gives up after {}", p.id, show_ms(ms))
                     } else {
-                        format!("{} gives up at the same moment", p.id)
+                        phrase!("{} gives up at the same moment", p.id)
                     },
                 )
             }
@@ -74,18 +74,18 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 let stated = w.stated().workload().get_index(i);
                 let Some(x) = stated.and_then(|(id, _)| w.workload(id)) else { continue };
                 t.take(x.deadline());
-                (x.at, x.at.field("deadline"), format!("{} has a deadline of {}", x.id, show_ms(ms)))
+                (x.at, x.at.field("deadline"), phrase!("{} has a deadline of {}", x.id, show_ms(ms)))
             }
         };
         out.report_at(if own > ms { Severity::Error } else { Severity::Warn }, rule, &[&c.at, &at], t, |finding| {
             let finding = finding
-                .says(format!("{} waits up to {}, but {limit}", c.id, show_ms(own)))
+                .says(phrase!("{} waits up to {}, but {limit}", c.id, show_ms(own)))
                 .fields(["timeout"])
                 .because(field);
             let finding = with_fixes(finding, w, &c, own);
             let p99 = callee_p99(&c);
             match c.callee().filter(|_| ms <= p99) {
-                Some(callee) => finding.advise(format!(
+                Some(callee) => finding.advise(phrase!(
                     "raise the caller's limit: {} alone needs {} at its p99",
                     callee.id,
                     show_ms(p99)

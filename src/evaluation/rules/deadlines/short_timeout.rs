@@ -30,7 +30,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 Some(p50) => ("50%", p50 + rtt),
                 None => ("1%", p99 + rtt),
             };
-            let text = format!(
+            let text = phrase!(
                 "{} times out after {}, but {share} of healthy responses from {} take {} or longer",
                 c.id,
                 show_ms(timeout),
@@ -39,7 +39,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             );
             let (longer, why) = Some(suggested(w, &c))
                 .filter(|(own, _)| own.get() >= p99 + rtt)
-                .unwrap_or_else(|| (rounded_up(p99 + rtt), "the p99 of the callee plus a round trip".to_owned()));
+                .unwrap_or_else(|| (rounded_up(p99 + rtt), "the p99 of the callee plus a round trip".into()));
             finding
                 .says(text)
                 .fields(["timeout"])

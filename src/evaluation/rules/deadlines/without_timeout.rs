@@ -38,17 +38,17 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             let rated = w.stated().workload().values().any(|x| x.rate_peak.is_some());
             let effect = match (c.admitted_peak().filter(|rate| *rate > 0.0 && rated), c.stated().to()) {
                 (Some(rate), Some(to)) if threads(w, &c).is_some_and(|all| all < rate * 60.0) => {
-                    format!("; if {} hangs, it can take all threads of its caller within a minute", to.id)
+                    phrase!("; if {} hangs, it can take all threads of its caller within a minute", to.id)
                 }
                 // Messages wait in their queue, so the calls of a consumer do not pile up.
                 (Some(_), Some(to)) if c.caller().is_some_and(|caller| caller.only_consumes()) => {
-                    format!("; if {} hangs, it can block every consumer", to.id)
+                    phrase!("; if {} hangs, it can block every consumer", to.id)
                 }
                 (Some(rate), Some(to)) => {
                     let held = show_short((rate * 60.0).ceil());
-                    format!("; if {} hangs for a minute, {held} calls are blocked", to.id)
+                    phrase!("; if {} hangs for a minute, {held} calls are blocked", to.id)
                 }
-                _ => " and can wait forever".to_owned(),
+                _ => phrase!(" and can wait forever"),
             };
             let (timeout, why) = suggested(w, &c);
             let mut text = format!("set a timeout of {timeout} ({why})");
@@ -58,7 +58,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 edits.push(set(&c.at, "attempts", i64::from(n)));
             }
             finding
-                .says(format!("{} {missing}{effect}", c.id))
+                .says(phrase!("{} {missing}{effect}", c.id))
                 .condition("the client sets no timeout by itself")
                 .fields(["timeout"])
                 .fix(0, text, edits)

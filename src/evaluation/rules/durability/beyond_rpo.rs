@@ -29,12 +29,12 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
             _ => ("only an asynchronous copy is left", "use a deployment that replicates synchronously"),
         };
         let finding = finding
-            .about(format!("{}, {cause}; it loses {} (RPO {rpo})", event.opening(), outcome.loss_in_words(d)))
+            .about(phrase!("{}, {cause}; it loses {} (RPO {rpo})", event.opening(), outcome.loss_in_words(d)))
             .fields(["replication.placement", "rpo"])
             .because(failure.field("stance"))
             .condition("the replicas and their timers are as the defaults say");
         let finding = match second_replica(d, event).filter(|_| outcome.lost == Lost::All) {
-            Some((words, edits)) => finding.fix(3, words, edits),
+            Some((words, edits)) => finding.fix(3, words, edits).at_price("the last writes can still be lost"),
             None => finding,
         };
         let needs_wait = outcome.lost != Lost::All || rpo.get() == 0.0;
@@ -49,7 +49,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
 }
 
 /// The fix that gives a single replica an asynchronous standby in another zone of its region.
-fn second_replica(d: &DatasetView<'_>, event: &Event) -> Option<(String, Vec<Edit>)> {
+fn second_replica(d: &DatasetView<'_>, event: &Event) -> Option<(Phrase, Vec<Edit>)> {
     let r = d.replication();
     let is_single =
         r.n().value == Some(1) && r.scheme().value == Some(Scheme::SingleLeaderAsync) && !event.has_region();
@@ -57,7 +57,7 @@ fn second_replica(d: &DatasetView<'_>, event: &Event) -> Option<(String, Vec<Edi
     let region = region_of(&home);
     let mut zones = d.system().stated().region().get(region)?.zone.keys().map(|zone| format!("{region}/{zone}"));
     let other = zones.find(|zone| *zone != *home)?;
-    let words = format!("add a replica in {other} with automatic failover; the last writes can still be lost");
+    let words = phrase!("add a replica in {} with automatic failover", Named(&other));
     let placement = Value::Array(vec![home.text().into(), other.into()]);
     Some((words, vec![set(&d.at, "replication.n", 2), set(&d.at, "replication.placement", placement)]))
 }

@@ -27,9 +27,9 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
     let Some((d, reason)) = targets.iter().find_map(|d| Some((d, requirement(d, &mut t)?))) else { return };
     out.report(rule, &[&q.at, &d.at], t, |finding| {
         let finding = finding
-            .says(format!("{} {why}, but {} {reason}", q.id, d.id))
+            .says(phrase!("{} {why}, but {} {reason}", q.id, d.id))
             .because(field)
-            .condition(format!("its consumers write to {}", d.id));
+            .condition(phrase!("its consumers write to {}", d.id));
         match field.field {
             "delivery" => {
                 let mut edits = vec![set(&q.at, "delivery", "at_least_once")];
@@ -45,6 +45,7 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
             }
             "kind" => finding.set(2, "store each message before the sender goes on", "kind", "db_outbox"),
             "dlq" => finding.set(1, "move messages that keep failing to a dead-letter queue", "dlq", true),
+            "retention" | "max_age" => finding.advise("keep messages for longer than they wait, or add consumers"),
             _ => finding.advise("let the producer wait for two replicas"),
         }
     });

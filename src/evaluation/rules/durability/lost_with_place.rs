@@ -8,7 +8,7 @@ use crate::evaluation::rules::quorum::place::{regions, round_robin};
 use crate::model::brief::with_edits;
 use crate::model::system::loss::{self, Exposure, Part, is_zone_up};
 use crate::order::Order;
-use crate::text::{agree, join};
+use crate::text::agree;
 
 rule!(
     "DUR-08" "writes-lost-with-one-place" Error Justified Data, "acknowledged writes are lost with one zone or region",
@@ -41,13 +41,13 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     t.take(d.rpo());
     t.take(failure.stance());
     out.report(rule, &[&d.at], t, |finding| {
-        let place = join(places.iter().map(Part::id), "and");
+        let place = Phrase::join(places.iter().map(|place| Named(place.id())), "and");
         let (needed, there) = (exposure.acknowledging.min(exposure.lost), exposure.lost);
         let is = if d.replication().waits_for_all_in_sync() { "can be" } else { "is" };
         let text = if is_anywhere {
-            format!("its only replica can be lost with its {lost}, but the RPO is {rpo}")
+            phrase!("its only replica can be lost with its {lost}, but the RPO is {rpo}")
         } else {
-            format!(
+            phrase!(
                 "a write {is} acknowledged by {}, and {there} {} in {place}; \
                  it can be lost with {place}, but the RPO is {rpo}",
                 crate::text::count(needed, "replica"),
@@ -55,8 +55,8 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
             )
         };
         let condition = match there.saturating_sub(1) {
-            0 => format!("the replica that acknowledges a write is in {place}"),
-            others => format!("the leader and {} are in {place}", crate::text::count(others, "other replica")),
+            0 => phrase!("the replica that acknowledges a write is in {place}"),
+            others => phrase!("the leader and {} are in {place}", crate::text::count(others, "other replica")),
         };
         let finding = finding
             .about(text)
@@ -66,7 +66,8 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         repairs(d, places, exposure)
             .into_iter()
             .fold(finding, |finding, (weight, words, edits)| {
-                finding.fix(weight, format!("{words}{}", price(d, &edits)), edits)
+                let price = price(d, &edits);
+                finding.fix(weight, words, edits).at_price(price)
             })
             .advise(
                 other_store(d)
@@ -77,13 +78,13 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
 }
 
 /// More acknowledgements, or fewer replicas beside the leader.
-fn repairs(d: &DatasetView<'_>, places: &[Part], exposure: Exposure) -> Vec<(u8, String, Vec<Edit>)> {
+fn repairs(d: &DatasetView<'_>, places: &[Part], exposure: Exposure) -> Vec<(u8, Phrase, Vec<Edit>)> {
     let (r, mut all) = (d.replication(), Vec::new());
     let Some(Ok(mut zones)) = r.zones(&mut Provenance::new()) else { return all };
     let (needed, there) = (exposure.acknowledging, exposure.lost);
     // The replicas that remain have to acknowledge writes too.
     if r.scheme().value == Some(Scheme::SingleLeaderSemisync) && 2 * there < zones.len() as u64 {
-        all.push((1, format!("wait for {there} standbys"), vec![set(&d.at, "replication.k", whole(there))]));
+        all.push((1, phrase!("wait for {there} standbys"), vec![set(&d.at, "replication.k", whole(there))]));
     }
     let Some(home) = r.leader_home().value.filter(|home| needed > 1 && !is_zone_up(home, places)) else {
         return all;
@@ -97,25 +98,25 @@ fn repairs(d: &DatasetView<'_>, places: &[Part], exposure: Exposure) -> Vec<(u8,
     let leader = zones.iter().position(|zone| *zone == home.id);
     let beside = zones.iter_mut().enumerate().filter(|(i, zone)| Some(*i) != leader && !is_zone_up(zone, places));
     let surplus = beside.skip(usize::try_from(needed - 2).unwrap_or(0));
-    let moved: Vec<String> = surplus
+    let moved: Vec<Phrase> = surplus
         .zip(free)
-        .map(|((_, zone), to)| format!("from {} to {to}", std::mem::replace(zone, to.as_str().into())))
+        .map(|((_, zone), to)| phrase!("from {} to {}", std::mem::replace(zone, to.as_str().into()), Named(&to)))
         .collect_vec();
     if !moved.is_empty() {
         let placement = Value::Array(zones.iter().map(|zone| zone.text().into()).collect_vec());
         let edits =
             vec![set(&d.at, "replication.placement", placement), set(&d.at, "replication.leader_home", home.id.text())];
-        all.push((3, format!("move a replica {}", join(moved, "and")), edits));
+        all.push((3, phrase!("move a replica {}", Phrase::join(moved, "and")), edits));
     }
     all
 }
 
-/// "; a write then takes 26ms instead of 3ms".
+/// "a write then takes 26ms instead of 3ms".
 fn price(d: &DatasetView<'_>, edits: &[Edit]) -> String {
     let commit = |w: &System<'_>| Some(commit_of(w, &w.dataset(d.id)?, &mut Provenance::new())?.ok()?.ms);
     let after = with_edits(d.system().written(), edits).ok().and_then(|brief| commit(&System::new(&brief)));
     let slower = after.zip(commit(d.system())).filter(|(after, before)| after > before);
     slower.map_or_else(String::new, |(after, before)| {
-        format!("; a write then takes {} instead of {}", show_ms(after), show_ms(before))
+        format!("a write then takes {} instead of {}", show_ms(after), show_ms(before))
     })
 }

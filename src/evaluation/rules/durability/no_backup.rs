@@ -48,7 +48,8 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         finding
             .about(format!("{missing}; accidentally deleted or corrupted data would be lost"))
             .fields(["backup.kind", "system_of_record"])
-            .fix(1, "archive the log and take base backups; test a restore every quarter", edits)
+            .fix(1, "archive the log and take base backups", edits)
+            .at_price("test a restore every quarter")
             .set(
                 1,
                 "state that it is no system of record, if another store can rebuild the data",

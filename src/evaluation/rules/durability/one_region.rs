@@ -53,7 +53,10 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         t.take(d.replication().placement());
         t.note(d.at.field("rpo"), Origin::Stated, Shown::Ms(rpo.get()));
         out.report(rule, &[&d.at], t, |finding| {
-            let text = format!("all replicas are in {region}; losing this region loses all data, but the RPO is {rpo}");
+            let text = phrase!(
+                "all replicas are in {}; losing this region loses all data, but the RPO is {rpo}",
+                Named(region)
+            );
             let mut finding = finding.about(text).fields(["replication.placement", "rpo"]);
             if !w.stated().failure().contains_key("region-loss") {
                 let row = table([("mode", "region_loss"), ("stance", "out_of_scope")]);
@@ -62,7 +65,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             }
             finding
                 .set(1, "accept the loss: rpo = unbounded", "rpo", "unbounded")
-                .advise("place replicas in other regions; with an RPO of 0, each write waits for one of them")
+                .advise("place replicas in other regions")
+                .at_price("with an RPO of 0, each write waits for one of them")
         });
     }
 }

@@ -23,7 +23,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let [zone] = zones.as_slice() else { return };
     out.report(rule, &[&d.at], t, |finding| {
         let finding = finding
-            .about(format!(
+            .about(phrase!(
                 "a power failure in {zone} can erase acknowledged writes from all replicas, but the RPO is 0"
             ))
             .because(place)

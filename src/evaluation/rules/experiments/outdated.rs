@@ -22,7 +22,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             continue;
         }
         out.report(rule, &[&e.at], t, |mut finding| {
-            let mut text = format!("{}: the last run on {run}", e.id);
+            let mut text = phrase!("{}: the last run on {run}", e.id);
             if let Some(days) = age {
                 text += &format!(" was {days} days ago");
             }

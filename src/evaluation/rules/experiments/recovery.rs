@@ -15,10 +15,10 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let why = match (retry, w.queues().next(), w.caches().next()) {
         (Some(c), ..) => {
             c.take_attempts(&mut t);
-            format!("retries of {}", c.id)
+            phrase!("retries of {}", c.id)
         }
-        (None, Some(q), _) => format!("a backlog in {}", q.id),
-        (None, None, Some(c)) => format!("a cold cache {}", c.id),
+        (None, Some(q), _) => phrase!("a backlog in {}", q.id),
+        (None, None, Some(c)) => phrase!("a cold cache {}", c.id),
         _ => return,
     };
     out.report(rule, &[&FieldRef::single("load_test", "")], t, |mut finding| {
@@ -36,10 +36,9 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             path
         };
         edits.push(Edit::set(format!("{path}.metastability_probe"), true));
-        finding.says(format!("{why} can make an overload persist, but no load test checks the recovery")).fix(
-            1,
-            "send twice the peak load for 10 minutes, then the peak; goodput must recover within 2 minutes",
-            edits,
-        )
+        finding
+            .says(phrase!("{why} can make an overload persist, but no load test checks the recovery"))
+            .fix(1, "send twice the peak load for 10 minutes, then the peak", edits)
+            .at_price("goodput must recover within 2 minutes")
     });
 }

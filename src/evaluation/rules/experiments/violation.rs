@@ -48,7 +48,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             remedies_of_size(w.written(), &mut own, Size::Small, &|| false);
             let Some(shortest) = own.iter().min_by_key(|c| c.steps().map(<[String]>::len)) else { return finding };
             let steps = shortest.steps().unwrap_or_default().join("; ");
-            let finding = finding.says(format!("\"{}\" is violated: {steps}", shortest.claim.text));
+            let finding =
+                finding.about(phrase!("a model check refutes that it {}: {steps}", shortest.claim.property.says()));
             let is_timed = checked.inputs(w).deciding().iter().any(|input| matches!(input.shown, Shown::Ms(_)));
             let finding = if is_timed {
                 finding.condition("a pause or a delay outlasts the time that guards against it")
@@ -86,8 +87,8 @@ pub fn counterexamples(checked: &[Checked]) -> Vec<Finding> {
 fn with_fixes(mut finding: Finding, shortest: &Checked, first: &Checked) -> Finding {
     finding.paths.extend(&shortest.claim.paths);
     for remedy in &first.remedies {
-        let says = format!("{}; the model then has no violation", field_names::edits_in_words(&remedy.edits));
-        finding = finding.fix(1, says, remedy.edits.clone());
+        let says = field_names::edits_in_words(&remedy.edits);
+        finding = finding.fix(1, says, remedy.edits.clone()).at_price("the model then has no violation");
     }
     if first.claim.at.sub.is_some() {
         finding = finding.set(2, "claim what the scheme provides: eventual consistency", "consistency", "eventual");

@@ -74,7 +74,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             _ => ("a clock error", "test a clock error outside production"),
         };
         let words = format!("{words}, and check the recorded history for lost writes");
-        let finding = finding.says(format!("no experiment tests {names} with {lacks}"));
+        let finding = finding.says(phrase!("no experiment tests {names} with {lacks}"));
         match experiments(w, !partition, !clock) {
             Some(edits) => finding.fix(1, words, edits),
             None => finding.advise(words),

@@ -25,18 +25,18 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let mut found = Vec::new();
     if whole_set {
         t.take(r.dirty_reads());
-        found.push((d.at, format!("{}: reads", d.id), t));
+        found.push((d.at, phrase!("{}: reads", d.id), t));
     } else {
         for o in d.operations().filter(own) {
             let mut t = t.clone();
             t.take(o.dirty_reads());
-            found.push((o.at, format!("{}: reads", named(&o)), t));
+            found.push((o.at, phrase!("{}: reads", named(&o)), t));
         }
     }
     for (at, reads, t) in found {
         out.report(rule, &[&at], t, |finding| {
             finding
-                .says(format!(
+                .says(phrase!(
                     "{reads} see a write before enough replicas have it, and a failover can still discard it"
                 ))
                 .fields(["replication.dirty_reads"])

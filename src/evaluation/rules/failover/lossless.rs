@@ -16,22 +16,22 @@ pub(in crate::evaluation::rules) fn keep_writes(finding: Finding, d: &DatasetVie
         _ if waits.is_empty() => finding.fix(1, words, edits),
         Some(spare) => {
             let with_spare = [spare, edits.clone()].concat();
-            finding.fix(1, format!("{words}; writes then stop while a replica is down"), edits).fix(
+            finding.fix(1, words, edits).at_price("writes then stop while a replica is down").fix(
                 3,
                 edits_in_words(&with_spare),
                 with_spare,
             )
         }
         None if d.replication().w().value == Some(1) && !d.replication().waits_for_all_in_sync() => {
-            finding.fix(1, format!("{words}; each write then takes a round trip longer"), edits)
+            finding.fix(1, words, edits).at_price("each write then takes a round trip longer")
         }
-        None => finding.fix(1, format!("{words}; writes then stop while too few followers answer"), edits),
+        None => finding.fix(1, words, edits).at_price("writes then stop while too few followers answer"),
     }
 }
 
 /// The advice for a product that cannot wait for a replica.
 pub(in crate::evaluation::rules) fn other_store(d: &DatasetView<'_>) -> Option<String> {
     d.is_only_asynchronous().then(|| {
-        format!("keep the data in a store that confirms writes on several replicas; {} cannot", d.product_title())
+        format!("keep the data in a store that confirms writes on several replicas, unlike {}", d.product_title())
     })
 }

@@ -27,7 +27,7 @@ enum Gap {
     /// Only the leader may have a write when it is acknowledged: the reason, and the field that allows it.
     LeaderOnly(&'static str, &'static str),
     /// The promotion can choose a replica without the write: the reason.
-    Missed(String),
+    Missed(Phrase),
 }
 
 /// Why a failover can lose acknowledged writes. None if the replicas that have a write and those that the promotion
@@ -90,7 +90,7 @@ fn gap(w: &System<'_>, d: &DatasetView<'_>, n: u64, t: &mut Provenance) -> Optio
     if dynamic {
         // Every member of the set has the write.
         let why = "a replica outside the in-sync set can become leader";
-        return (chosen == PromoteRule::AnyAlive).then(|| Gap::Missed(why.to_owned()));
+        return (chosen == PromoteRule::AnyAlive).then(|| Gap::Missed(why.into()));
     }
     let with = t.take(r.w())?.saturating_sub(1);
     let asked = match chosen {
@@ -109,7 +109,7 @@ fn gap(w: &System<'_>, d: &DatasetView<'_>, n: u64, t: &mut Provenance) -> Optio
         PromoteRule::MostAdvancedAfterFence => format!("the promotion may reach only {asked}"),
         _ => "any of them can become leader".to_owned(),
     };
-    Some(Gap::Missed(format!("only {with} of {left} followers {have} the write, and {reach}")))
+    Some(Gap::Missed(phrase!("only {with} of {left} followers {have} the write, and {reach}")))
 }
 
 /// How many writes can be lost: rate times lag, if both are known.
@@ -144,18 +144,18 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     let Some(gap) = gap(d.system(), d, n, &mut t) else { return };
     t.include(&replicas, matches!(gap, Gap::Missed(_)) && r.in_sync_set().value != Some(InSyncSet::Dynamic));
     let (why, field) = match gap {
-        Gap::LeaderOnly(why, field) => (format!("{why}{}", at_risk(d, &mut t).unwrap_or_default()), field),
+        Gap::LeaderOnly(why, field) => (phrase!("{why}{}", at_risk(d, &mut t).unwrap_or_default()), field),
         Gap::Missed(why) => (why, "replication.failover.promote_rule"),
     };
     out.report(rule, &[&d.at], t, |finding| {
-        let mut finding = finding.about(format!("the RPO is 0, but {why}")).fields([field, "rpo"]);
+        let mut finding = finding.about(phrase!("the RPO is 0, but {why}")).fields([field, "rpo"]);
         if field.ends_with("promote_rule") && !r.failover_promote_rule().stated() {
             finding = finding.condition("a failover can promote a follower that is behind");
         }
         let lag = lag_of(d, &mut Provenance::new()).map_or(2500.0, |(lag, _)| lag);
         let accepted = exact_span((2.0 * lag).max(1000.0));
         let accept = vec![set(&d.at, "rpo", accepted.to_string())];
-        with_fix(finding, d.system(), d, n).fix(1, format!("accept the loss with an RPO of {accepted}"), accept)
+        with_fix(finding, d.system(), d, n).fix(1, phrase!("accept the loss with an RPO of {accepted}"), accept)
     });
 }
 
@@ -173,7 +173,7 @@ fn on_one_replica(rule: &'static Rule, d: &DatasetView<'_>, mut t: Provenance, o
             edits.extend(d.more_replicas(3));
         }
         finding
-            .says(format!("a write to {} waits for 1 of {n} replicas, and is lost with that disk; the RPO is 0", d.id))
+            .says(phrase!("a write to {} waits for 1 of {n} replicas, and is lost with that disk; the RPO is 0", d.id))
             .fields(["replication.w", "rpo"])
             .condition("one replica acknowledges a write")
             .fix(1, words, edits)

@@ -49,10 +49,10 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         let effect =
             if loss.tolerated { "but must tolerate the loss of a node" } else { "so one lost machine stops it" };
         let finding = finding
-            .says(format!("{} has only one replica, {effect}", d.id))
+            .says(phrase!("{} has only one replica, {effect}", d.id))
             .fields(["replication.scheme"])
             .fix(3, words, edits);
-        loss.accepted(d.system(), finding, format!("accept that {} stops when its node is lost", d.id))
+        loss.accepted(d.system(), finding, phrase!("accept that {} stops when its node is lost", d.id))
     });
 }
 

@@ -18,7 +18,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             ))
             .quoting(Excerpt { spot: way.spot, story: Some(way.story.clone()) })
             .condition("that outcome is wrong")
-            .advise("state what must hold as an invariant; the search then adds faults, and looks for a fix")
+            .advise("state what must hold as an invariant")
+            .at_price("the search then adds faults, and looks for a fix")
         });
     }
 }

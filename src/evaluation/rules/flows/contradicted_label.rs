@@ -7,7 +7,7 @@ use crate::model::system::flows::Use;
 rule!("FLW-03" "steps-contradict-field" Error Justified Data, "the steps contradict a field", topic Contradiction, breaks [Once, Exclusion, Atomicity, Consistency]);
 
 /// The field, the words for its claim and for the step, and the repair.
-type Contradiction = (FieldRef, String, &'static str);
+type Contradiction = (FieldRef, Phrase, &'static str);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let mut reported = Vec::new();
@@ -21,7 +21,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             f.about(words)
                 .quoting(Excerpt { spot, story: None })
                 .because(field)
-                .advise(format!("{repair}, or correct {}", crate::model::brief::field_names::fields_in_words([field])))
+                .advise(phrase!("{repair}, or correct {}", crate::model::brief::field_names::fields_in_words([field])))
         });
     }
 }
@@ -33,10 +33,10 @@ fn key(w: &System<'_>, step: &Use) -> Option<Contradiction> {
     let is_keyless = || w.uses().iter().all(|other| other.calls != step.calls || other.has_key() != Some(true));
     let (words, repair) = match (call.stated().idempotency().as_ref()?.mode?, step.has_key()?) {
         (IdempotencyMode::Keyed, false) if is_keyless() => {
-            (format!("it is stated as keyed, but {} sends no key", step.flow), "add `key = ...` to the step")
+            (phrase!("it is stated as keyed, but {} sends no key", step.flow), "add `key = ...` to the step")
         }
         (IdempotencyMode::None, true) => {
-            (format!("it is stated as not idempotent, but {} relies on a key", step.flow), "remove the key")
+            (phrase!("it is stated as not idempotent, but {} relies on a key", step.flow), "remove the key")
         }
         _ => return None,
     };
@@ -46,7 +46,7 @@ fn key(w: &System<'_>, step: &Use) -> Option<Contradiction> {
 fn token(w: &System<'_>, step: &Use) -> Option<Contradiction> {
     let token = w.lock(&step.part.id?).filter(|lock| lock.at == step.part)?.fencing_token();
     (token.value == Some(FencingToken::Monotonic) && step.item.binds.is_empty()).then(|| {
-        let words = format!("it is stated as fenced, but {} takes it without its token", step.flow);
+        let words = phrase!("it is stated as fenced, but {} takes it without its token", step.flow);
         (token.at, words, "write `token = lock ...` and compare the token in each write")
     })
 }
@@ -61,7 +61,7 @@ fn outbox(w: &System<'_>, step: &Use) -> Option<Contradiction> {
         *x.stated().protocol() == Some(TxnProtocol::Outbox)
             && x.stated().participants().elements().any(|part| takes_part(part.id))
     })?;
-    let words = format!("it is stated as an outbox, but {} publishes to {queue} itself", step.flow);
+    let words = phrase!("it is stated as an outbox, but {} publishes to {queue} itself", step.flow);
     Some((transaction.at.field("protocol"), words, "insert the message in the transaction and publish it from a timer"))
 }
 
@@ -69,6 +69,6 @@ fn replica(w: &System<'_>, step: &Use) -> Option<Contradiction> {
     let reads =
         w.dataset(&step.part.id.filter(|_| step.is_at_replica())?)?.operations().filter(|o| !o.writes()).collect_vec();
     let are_strong = reads.iter().all(|o| o.stated().consistency().as_ref().is_some_and(Consistency::linearizable));
-    let words = format!("it is stated as linearizable, but {} reads the replica", step.flow);
+    let words = phrase!("it is stated as linearizable, but {} reads the replica", step.flow);
     Some((reads.first().filter(|_| are_strong)?.at.field("consistency"), words, "read from the leader"))
 }

@@ -1,6 +1,7 @@
 //! FLW-01: some order of steps, with or without a fault, violates an invariant.
 
 use crate::evaluation::flows::{Excerpt, Flows, Judged, Repair, Way, bounded};
+use crate::evaluation::rules::FixWords;
 use crate::evaluation::rules::prelude::*;
 use crate::evaluation::rules::{Fix, Touches};
 use crate::text::clip::{clip, head};
@@ -8,9 +9,13 @@ use crate::text::clip::{clip, head};
 rule!("FLW-01" "invariant-violated" Error Justified Data, "the steps can violate an invariant", topic Flows, breaks [Invariant]);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
-    report(rule, bounded(w), out, &|invariant, finding| Finding {
-        fixes: fixes_of_repairs(w, invariant, bounded(w).repairs_in(w, invariant)),
-        ..finding
+    report(rule, bounded(w), out, &|invariant, mut finding| {
+        let repairs = bounded(w).repairs_in(w, invariant);
+        // The bounds that follow these words are no part of the task.
+        for repair in &repairs {
+            finding.trace.attach(FixWords { action: Phrase::from(&repair.words), ..FixWords::default() });
+        }
+        Finding { fixes: fixes_of_repairs(w, invariant, repairs), ..finding }
     });
 }
 
@@ -19,7 +24,7 @@ pub(crate) fn fixes_of_repairs(w: &System<'_>, invariant: &Judged, repairs: Vec<
         let none = if invariant.is_cut_off {
             "the search is too large to test fixes; set `runs = 1` in the other flows, and check again"
         } else {
-            "no small edit was found; change the steps so that this sequence of events does no harm"
+            "no small edit was found, so change the steps until this sequence of events does no harm"
         };
         let text = repairs.first().map_or_else(
             || none.to_owned(),
@@ -45,7 +50,7 @@ fn fix(brief: &Brief, invariant: &Judged, Repair { words, mut edits, cost }: Rep
         "tables" => ("schema", "drop the index"),
         _ => ("config", "restore the setting"),
     };
-    let name = head(invariant.at.id.map_or("", |id| id.text()), 50).trim_end_matches('-');
+    let name = head(invariant.at.name(), 50).trim_end_matches('-');
     let mut paths = std::iter::once(String::new())
         .chain((2..99).map(|n| format!("-{n}")))
         .map(|end| format!("change.keep-{name}{end}"));
@@ -84,11 +89,11 @@ fn report(rule: &'static Rule, flows: &Flows, out: &mut Out<'_>, with_fixes: &dy
         // A lease that can expire only adds ways to fail.
         let mut inputs = out.trace();
         inputs.extend_without(&invariant.inputs, if invariant.is_eventual { &[] } else { &["ttl"] });
-        let mut words = vec![format!("\"{}\" is violated {}", invariant.text, way.cause)];
-        words.extend(invariant.sql_remarks.iter().cloned());
+        let mut words = vec![phrase!("\"{}\" is violated {}", invariant.text, way.cause)];
+        words.extend(invariant.sql_remarks.iter().map(Phrase::from));
         out.report(rule, &[&invariant.at, &way.key], inputs, |f| {
             with_fixes(invariant, f)
-                .says(words.join("; "))
+                .says(words.joined("; "))
                 .quoting(Excerpt { spot: way.spot, story: Some(way.story.clone()) })
                 .condition("a store behaves like PostgreSQL, and a lock ends with its holder")
         });

@@ -83,15 +83,16 @@ fn report(
         };
         let name = at.id.as_ref().map_or(at.kind, |id| id);
         let expire = if severity == Severity::Warn { "can expire" } else { "expire" };
-        let text = format!("{name}: idempotency keys {expire} after {window}, but {why}");
+        let text = phrase!("{name}: idempotency keys {expire} after {window}, but {why}");
         let finding = causes.iter().fold(finding.says(text).because(field), |finding, at| finding.because(*at));
         let call = at.id.filter(|_| at.kind == "call").and_then(|id| w.call(&id));
         match call.and_then(|c| Some((c.callee().filter(ServiceView::is_external)?, consumed_queue(&c)?))) {
             // How long a provider keeps its keys is not ours to change.
-            Some((provider, q)) => finding.advise(format!(
+            Some((provider, q)) => finding.advise(phrase!(
                 "look up the effect at {} before handling a message of {} that is older \
                  than {window}, or drop such messages",
-                provider.id, q.id
+                provider.id,
+                q.id
             )),
             None => longer(w, finding, &at, need, queue),
         }

@@ -37,14 +37,28 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 let retries = c
                     .stated_retries()
                     .map_or_else(String::new, |n| format!(" or it repeats an attempt that timed out (up to {n})"));
-                format!("{queue} delivers a message again{}{retries}", deliveries(&q))
+                phrase!("{queue} delivers a message again{}{retries}", deliveries(&q))
+            }
+            Repeat::Client if c.attempts().stated() => {
+                let is_spared = c.client().is_some_and(|client| client.setting.writes_once);
+                if !c.retries() || !c.repeats_requests() || is_spared {
+                    continue;
+                }
+                let attempts = c.take_attempts(&mut t);
+                t.take(c.retry_on());
+                phrase!("its client library makes up to {attempts} attempts after a timeout")
+            }
+            Repeat::Client if c.stated().via().is_some() => continue,
+            Repeat::Client => {
+                t.wait_for(c.at.field("attempts"));
+                phrase!("its client library retries after a timeout")
             }
             Repeat::Retry(call) => {
                 let Some(retried) = w.call(&call) else { continue };
                 t.take(retried.attempts());
                 t.take(retried.retry_on());
                 let by = retried.caller().map_or(call, |by| *by.id);
-                format!("{} retries after a timeout", if by == *caller.id { "it" } else { &by })
+                phrase!("{} retries after a timeout", if by == *caller.id { "it".into() } else { Phrase::of(by) })
             }
         };
         if is_left_to_steps(w, &c.at, &t) {
@@ -56,10 +70,11 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             let condition =
                 if stated { "timeouts are retried" } else { "the call has an effect and no idempotency key" };
             let unprotected = if stated { ", and the call has no idempotency key" } else { "" };
-            let mut fix = format!("send {} one idempotency key for all attempts", callee.id);
+            let mut fix = phrase!("send {} one idempotency key for all attempts", callee.id);
+            let mut price = String::new();
             if let Some((provider, ms)) = forgetful_provider(&c, effect.cause) {
-                fix += &format!(
-                    "; {provider} may forget it after {}, so a later attempt has to look for the first result",
+                price = format!(
+                    "{provider} may forget it after {}, so a later attempt has to look for the first result",
                     show_ms(ms)
                 );
             }
@@ -67,10 +82,11 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 fix += " or, if it takes none, ask it for the first result before a repeat";
             }
             finding
-                .says(format!("{} can call {} twice for one request when {cause}{unprotected}", caller.id, callee.id))
+                .says(phrase!("{} can call {} twice for one request when {cause}{unprotected}", caller.id, callee.id))
                 .fields(["idempotency.mode"])
                 .condition(condition)
                 .fix(2, fix, keyed)
+                .at_price(price)
         });
     }
 }

@@ -23,14 +23,14 @@ impl Medium {
     }
 
     /// "on disk at 2 replicas of orders".
-    fn describe(self, replicas: u64, id: &str) -> String {
+    fn describe(self, replicas: u64, id: Id) -> Phrase {
         let medium = match self {
             Self::Memory => "in memory",
             Self::SystemBuffer => "in the OS buffer",
             Self::Disk => "on disk",
         };
         let replicas = if replicas == 1 { "one replica".to_owned() } else { format!("{replicas} replicas") };
-        format!("{medium} at {replicas} of {id}")
+        phrase!("{medium} at {replicas} of {id}")
     }
 }
 
@@ -70,19 +70,19 @@ fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
     t.include(&of_effect, matches!(store, Or::B(_)) || medium == Medium::Memory);
     let keys = match &store {
         Or::A(_) if medium == Medium::Memory && n <= 1 => return,
-        Or::A(_) => "in memory".to_owned(),
+        Or::A(_) => "in memory".into(),
         Or::B(name) => {
             let Some(kept) = c.system().dataset(name).filter(|k| k.id != effect.id) else { return };
             let Some((kept_in, k)) = durability(&kept, &mut t) else { return };
             if kept_in >= medium && k >= n {
                 return;
             }
-            kept_in.describe(k, kept.id)
+            kept_in.describe(k, *kept.id)
         }
     };
     out.report(rule, &[&c.at], t, |finding| {
         let text =
-            format!("a failover can lose the keys ({keys}) but keep the effect ({})", medium.describe(n, effect.id));
+            phrase!("a failover can lose the keys ({keys}) but keep the effect ({})", medium.describe(n, *effect.id));
         finding.about(text).fields(["idempotency.store"]).because(effect.at.field("replication.ack_level")).fix(
             2,
             "store the key with the effect, in the same transaction",

@@ -54,14 +54,14 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
         return;
     }
     out.report_at(if is_mild { Severity::Warn } else { Severity::Error }, rule, &[&q.at], t, |finding| {
-        let names: Vec<String> = harmed.iter().map(named).collect_vec();
+        let names: Vec<Phrase> = harmed.iter().map(named).collect_vec();
         let mut edits =
             vec![set(&q.at, "idempotency.mode", "keyed"), set(&q.at, "idempotency.atomic_with_effect", true)];
         if let Some(store) = key_store(&harmed) {
             edits.push(set(&q.at, "idempotency.store", store));
         }
         finding
-            .about(format!("a redelivered message applies {} again", names.join(", ")))
+            .about(format!("a redelivered message applies {} again", names.iter().joined(", ")))
             .fields(["idempotency.mode", "delivery"])
             .condition("the write is not idempotent and nothing recognises the message")
             .set(
@@ -101,9 +101,9 @@ fn report_store(rule: &'static Rule, q: &QueueView<'_>, store: &DatasetView<'_>,
             Some(size @ 2..) => format!("that batch of {size}"),
             _ => "that message".to_owned(),
         };
-        let text = format!(
+        let text = phrase!(
             "if {} stops between its write to {} and its acknowledgement, {} delivers {repeated} again",
-            q.worker().map_or("", |s| s.id.text()),
+            q.worker().map(|s| Phrase::of(s.id)).unwrap_or_default(),
             store.id,
             q.id
         );
@@ -117,15 +117,15 @@ fn report_store(rule: &'static Rule, q: &QueueView<'_>, store: &DatasetView<'_>,
             let merge = store.replication().fact(|fact| fact.deduplicates.as_deref());
             let how =
                 merge.map_or_else(|| "so that id has to be the key of the row".to_owned(), |how| format!("but {how}"));
-            let words =
-                format!("deduplicate by the id of the message; {} has no unique index, {how}", store.product_title());
-            return finding.set(2, words, "idempotency.mode", "natural");
+            return finding
+                .set(2, "deduplicate by the id of the message", "idempotency.mode", "natural")
+                .at_price(format!("{} has no unique index, {how}", store.product_title()));
         }
         let edits = vec![
             set(&q.at, "idempotency.mode", "keyed"),
             set(&q.at, "idempotency.atomic_with_effect", true),
             set(&q.at, "idempotency.store", store.id.text()),
         ];
-        finding.fix(2, format!("store the id of the message in {} together with its effect", store.id), edits)
+        finding.fix(2, phrase!("store the id of the message in {} together with its effect", store.id), edits)
     });
 }

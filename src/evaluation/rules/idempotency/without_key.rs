@@ -32,8 +32,9 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
         return;
     }
     out.report(rule, &[&d.at], t, |finding| {
-        let names: Vec<String> = open.iter().map(|o| format!("`{}`", o.id)).collect_vec();
-        let text = format!("a client that repeats {} after a timeout executes it twice", names.join(" or "));
+        let names: Vec<Phrase> = open.iter().map(|o| phrase!("`{}`", o.id)).collect_vec();
+        let text =
+            phrase!("a client that repeats {} after a timeout executes it twice", Phrase::separated(&names, " or "));
         let mut edits = Vec::new();
         for c in d.system().calls().filter(|c| c.carried().iter().any(|x| open.iter().any(|o| o.at == x.at))) {
             edits.push(set(&c.at, "idempotency.mode", "keyed"));

@@ -71,7 +71,7 @@ fn compare(rule: &'static Rule, reuse: &Reuse<'_>, callee: &ServiceView<'_>, mut
     let (severity, effect) = if is_retried { (Severity::Warn, "are retried") } else { (Severity::Error, "fail") };
     out.report_at(severity, rule, &[at], t, |finding| {
         let reuse = if idle.is_finite() { format!("for {}", seconds(idle)) } else { "without a limit".to_owned() };
-        let text = format!(
+        let text = phrase!(
             "{} closes idle connections after {}, but {by} reuses them {reuse}; \
              requests on a closing connection {effect}",
             callee.id,
@@ -81,7 +81,7 @@ fn compare(rule: &'static Rule, reuse: &Reuse<'_>, callee: &ServiceView<'_>, mut
         let mut finding = finding.because(callee.at.field("keep_alive")).fields([field]);
         if idle.is_finite() {
             let longer = beyond(idle);
-            let words = format!("let {} keep connections for {longer}", callee.id);
+            let words = phrase!("let {} keep connections for {longer}", callee.id);
             finding = finding.fix(0, words, vec![set(&callee.at, "keep_alive", longer)]);
         }
         let shorter = round_span(0.8 * kept, false);

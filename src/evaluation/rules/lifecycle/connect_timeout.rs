@@ -23,7 +23,7 @@ fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
     }
     t.extend(&inner);
     out.report(rule, &[&c.at], t, |finding| {
-        let text = format!(
+        let text = phrase!(
             "connecting times out after {}, but a round trip from {zone} to {} takes {}; new connections fail",
             show_ms(timeout),
             callee.id,

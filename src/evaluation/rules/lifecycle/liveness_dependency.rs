@@ -24,11 +24,11 @@ fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
     out.report_at(severity, rule, &[&s.at], t, |finding| {
         let name = outage.as_ref().map_or(*first, |(name, _)| *name);
         let when = after.map_or_else(String::new, |ms| format!(" after {}", seconds(ms)));
-        let mut text = format!("the liveness probe needs {name}, whose outage restarts all instances{when}");
+        let mut text = phrase!("the liveness probe needs {name}, whose outage restarts all instances{when}");
         if let Some((_, outage)) = outage.as_ref().filter(|(_, outage)| outage.ms.is_finite()) {
-            text = format!("{text}. {} takes up to {}", outage.what, seconds(outage.ms));
+            text = phrase!("{text}. {} takes up to {}", outage.what, seconds(outage.ms));
             if let Some(startup) = startup {
-                text = format!("{text}, and the startup {} more", seconds(startup.get()));
+                text = phrase!("{text}, and the startup {} more", seconds(startup.get()));
             }
         }
         let edit = Edit::set(s.at.field("liveness.depends_on").to_string(), Value::Array(Vec::new()));

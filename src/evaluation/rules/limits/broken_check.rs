@@ -46,7 +46,7 @@ fn broken(finding: Finding, w: &System<'_>, check: &Check) -> Finding {
     let others = check.other_misses().filter(|miss| miss.is_required && !miss.words.is_empty());
     let others = others.map(Outcome::usage_in_words).collect_vec();
     if !others.is_empty() {
-        text += &format!("; it is also at {}", listed(others, 3));
+        text += &phrase!("; it is also at {}", Phrase::listed(others, 3));
     }
     finding.about(text).fields(["test"]).advise(advice(w, check, &worst.outcome))
 }
@@ -67,7 +67,7 @@ fn advice(w: &System<'_>, check: &Check, worst: &Outcome) -> String {
             let mut names = Vec::new();
             for (id, change) in &w.written().change {
                 if change.set.as_ref().is_some_and(|set| is_mended_by(w, check, set)) {
-                    names.push(format!("\"{id}\""));
+                    names.push(phrase!("\"{id}\""));
                 }
             }
             let changes = format!("{} {}", agree(names.len(), "change", "changes"), listed(&names, 4));

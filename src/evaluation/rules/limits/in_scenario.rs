@@ -34,7 +34,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let at = std::iter::once(&row.at).chain(&scenario).collect_vec();
         out.report_at(severity(miss), rule, &at, row.trace.clone(), |finding| {
             let optional = if miss.is_required { "" } else { ", which is not required" };
-            let text = format!("{}{optional}, {}: {}", miss.words, row.statement(), row.arithmetic());
+            let text = phrase!("{}{optional}, {}: {}", miss.words, row.statement(), row.arithmetic());
             finding.says(text).because(row.field).advise("add capacity for that scenario, or lower its load")
         });
     }

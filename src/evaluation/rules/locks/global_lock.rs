@@ -12,13 +12,13 @@ fn check(rule: &'static Rule, l: &LockView<'_>, out: &mut Out<'_>) {
     let hold = t.mention(l.hold_p99()).map(Span::get).filter(|ms| *ms > 0.0);
     out.report(rule, &[&l.at], t, |finding| {
         let text = match hold {
-            Some(ms) => format!(
+            Some(ms) => phrase!(
                 "{}: a global lock that is held for {} limits the whole system to {} operations/s",
                 l.id,
                 show_ms(ms),
                 show_short(1000.0 / ms)
             ),
-            None => format!("{}: a global lock lets only one request at a time proceed", l.id),
+            None => phrase!("{}: a global lock lets only one request at a time proceed", l.id),
         };
         finding
             .says(text)

@@ -27,14 +27,14 @@ fn check(rule: &'static Rule, l: &LockView<'_>, out: &mut Out<'_>) {
         || l.fencing_token().value == Some(FencingToken::Monotonic);
     out.report_at(if harmless { Severity::Warn } else { Severity::Error }, rule, &[&l.at], t, |finding| {
         let text = if margin > 0.0 {
-            format!(
+            phrase!(
                 "{}: the work takes {hold}, but the holder must stop after {} (ttl {ttl}, margin {})",
                 l.id,
                 exact_span(room),
                 exact_span(margin)
             )
         } else {
-            format!("{}: the work takes {hold}, but another holder can start after {ttl}", l.id)
+            phrase!("{}: the work takes {hold}, but another holder can start after {ttl}", l.id)
         };
         let longer = rounded_up(1.5 * hold.get() + margin);
         finding

@@ -27,9 +27,9 @@ fn check(rule: &'static Rule, l: &LockView<'_>, out: &mut Out<'_>) {
     out.report(rule, &[&l.at], t, |finding| {
         let text = match rare {
             Some(retry) if !late => {
-                format!("{}: one failed renewal loses the lock, because retries are {retry} apart within {renew}", l.id)
+                phrase!("{}: one failed renewal loses the lock, because retries are {retry} apart within {renew}", l.id)
             }
-            _ => format!("{}: the holder tries to renew for {renew}, but the lock expires after {ttl}", l.id),
+            _ => phrase!("{}: the holder tries to renew for {renew}, but the lock expires after {ttl}", l.id),
         };
         let retry = show_ms((ttl.get() * 2.0 / 15.0).floor());
         finding.says(text).fields(["renew", "retry"]).fix(

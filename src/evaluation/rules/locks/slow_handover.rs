@@ -3,7 +3,10 @@
 use super::unchecked;
 use crate::evaluation::rules::prelude::*;
 
-rule!("LCK-07" "lock-handover-too-slow" Error Justified Outage, "lock handover takes longer than the RTO", reads ["D41"], topic Locks, breaks [Recovery]);
+rule!("LCK-07" "lock-handover-too-slow" Error Justified Outage, "lock handover takes longer than the RTO", reads ["D41"], topic Locks, breaks [Recovery],
+    headline "a crashed holder keeps the lock {part} too long");
+
+const EXPIRE: &str = "let the lock expire, and renew it while the holder is alive";
 
 fn check(rule: &'static Rule, l: &LockView<'_>, out: &mut Out<'_>) {
     let mut t = out.trace();
@@ -16,6 +19,16 @@ fn check(rule: &'static Rule, l: &LockView<'_>, out: &mut Out<'_>) {
             }
             _ => {}
         }
+    }
+    if shortest.is_none() && l.outlives_its_holder() {
+        let mut t = out.trace();
+        t.take(l.ttl());
+        return out.report_at(Severity::Warn, rule, &[&l.at], t, |finding| {
+            finding
+                .about("it never expires, so its work stops for good if a holder is killed")
+                .fields(["ttl"])
+                .advise(EXPIRE)
+        });
     }
     let Some((rto, dataset)) = out.needed(shortest, rule, &l.at, &t) else { return };
     let Some(figure) = out.figure(rule, "D41", "worst", &l.at) else { return };
@@ -33,15 +46,15 @@ fn check(rule: &'static Rule, l: &LockView<'_>, out: &mut Out<'_>) {
     out.report(rule, &[&l.at], t, |finding| {
         let finding =
             finding.fields(["ttl"]).condition(format!("the ttl and the next attempt together exceed {}", show_ms(rto)));
-        let allowed = format!("the RTO of {} is {}", dataset.id, show_ms(rto));
+        let allowed = phrase!("the RTO of {} is {}", dataset.id, show_ms(rto));
         let Some(worst) = worst else {
             return finding
-                .says(format!("{} never expires, so a crashed holder keeps it; {allowed}", l.id))
+                .says(phrase!("{} never expires, so a crashed holder keeps it; {allowed}", l.id))
                 .because(dataset.at.field("rto"))
-                .advise("let the lock expire, and renew it while the holder is alive");
+                .advise(EXPIRE);
         };
         let mut finding = finding
-            .about(format!("after a crash, the next holder starts after {}, but {allowed}", show_ms(worst)))
+            .about(phrase!("after a crash, the next holder starts after {}, but {allowed}", show_ms(worst)))
             .fields(["lock_delay"]);
         let delay = l.lock_delay().value.map_or(0.0, Span::get);
         let no_delay = set(&l.at, "lock_delay", "0s");

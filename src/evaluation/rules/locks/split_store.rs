@@ -37,9 +37,9 @@ fn check(rule: &'static Rule, l: &LockView<'_>, out: &mut Out<'_>) {
     };
     out.report(rule, &[&l.at], t, |finding| {
         let text = match described {
-            Some((d, why)) => format!("{}: two clients can hold the lock, because in {} {why}", l.id, d.id),
+            Some((d, why)) => phrase!("{}: two clients can hold the lock, because in {} {why}", l.id, d.id),
             None => {
-                format!(
+                phrase!(
                     "{} is stored in a {}, so both sides of a network partition can grant it",
                     l.id,
                     provider.in_prose()

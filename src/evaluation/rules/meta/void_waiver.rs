@@ -16,7 +16,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         out.report(rule, &[&at], Provenance::new(), |finding| {
             finding
                 .says(format!("the waiver of {name} is not valid: {}", defects.join("; ")))
-                .fix(0, "remove the waiver; its finding counts again", vec![Edit::unset(format!("waiver[{i}]"))])
+                .fix(0, "remove the waiver", vec![Edit::unset(format!("waiver[{i}]"))])
+                .at_price("its finding counts again")
                 .advise("renew it with a reason, an approver and an expiry date")
         });
     }

@@ -55,7 +55,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         t.missing.clear();
         out.report(rule, &[&s.at], t, |finding| {
             let left = budget * (1.0 - split);
-            let text = format!(
+            let text = phrase!(
                 "{}: failovers cause {} of downtime per year, but the error budget \
                  leaves {} for them ({}% of it is reserved)",
                 s.id,

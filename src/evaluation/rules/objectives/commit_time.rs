@@ -52,7 +52,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             );
             t.take(write.hot_path());
             out.report(rule, &[&s.at, &write.at], t, |finding| {
-                let text = format!(
+                let text = phrase!(
                     "the p{} threshold is {}, but {}.{} needs at least {} to commit ({})",
                     crate::text::number::show_number(objective * 100.0),
                     show_ms(threshold),
@@ -101,7 +101,7 @@ fn closer_leader(
     match moved.min_by(|a, b| a.0.total_cmp(&b.0)).filter(|(ms, _)| *ms <= threshold) {
         Some((ms, zone)) => finding.fix(
             1,
-            format!("place the leader in {zone}, close to the clients: {}", show_ms(ms)),
+            phrase!("place the leader in {zone}, close to the clients: {}", show_ms(ms)),
             vec![set(&d.at, "replication.leader_home", &*zone)],
         ),
         None => finding,
@@ -109,14 +109,14 @@ fn closer_leader(
 }
 
 /// The path of a commit, in words.
-fn path(d: &DatasetView<'_>, client: Option<&str>) -> String {
+fn path(d: &DatasetView<'_>, client: Option<&str>) -> Phrase {
     let r = d.replication();
     let count = r.w().value.unwrap_or(1);
     match (r.scheme().value.is_some_and(Scheme::has_leader), r.leader_home().value) {
         (true, Some(home)) => {
-            let from = client.map_or_else(String::new, |c| format!("{c} to "));
-            if count > 1 { format!("{from}{home}, then {count} replicas") } else { format!("{from}{home}") }
+            let from = client.map_or_else(Phrase::new, |c| phrase!("{} to ", Named(c)));
+            if count > 1 { phrase!("{from}{home}, then {count} replicas") } else { phrase!("{from}{home}") }
         }
-        _ => format!("{count} replicas{}", client.map_or_else(String::new, |c| format!(" from {c}"))),
+        _ => phrase!("{count} replicas{}", client.map_or_else(Phrase::new, |c| phrase!(" from {}", Named(c)))),
     }
 }

@@ -24,7 +24,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         t.take(s.threshold());
         t.note(entry.at.field(field), Origin::Stated, Shown::Ms(ms.get()));
         out.report(rule, &[&s.at], t, |finding| {
-            let text = format!(
+            let text = phrase!(
                 "{objective} of requests must finish within {threshold}, but the {} of {} is {ms}",
                 field.trim_start_matches("latency."),
                 entry.id
@@ -35,7 +35,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             if let Some((.., Some(enough))) = all.into_iter().filter(|p| p.2.is_some()).find(covers) {
                 finding = finding.set(0, format!("raise the threshold to {enough}"), "threshold", enough.to_string());
             }
-            finding.advise(format!(
+            finding.advise(phrase!(
                 "reduce the tail latency of {}: hedge slow calls, reduce fan-out, add a cache",
                 entry.id
             ))

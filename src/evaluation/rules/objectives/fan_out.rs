@@ -85,7 +85,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             }
             out.report(rule, &[&s.at, &leaf.at], t, |finding| {
                 let slow = fan_out_slow(1.0 - reached, n).unwrap_or(1.0);
-                let text = format!(
+                let text = phrase!(
                     "with {n} calls to {}, up to {}% of requests take longer than {}, but only {}% may",
                     leaf.id,
                     show_short(slow * 100.0),
@@ -103,7 +103,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                     .because(leaf.at.field("latency.p99"))
                     .fields(["threshold"]);
                 if let Some(late) = delay.filter(|delay| *delay >= threshold) {
-                    finding.text += &format!("; a hedged request after {} comes too late", show_ms(late));
+                    finding = finding.and_says(&phrase!("; a hedged request after {} comes too late", show_ms(late)));
                 }
                 if twice >= needed {
                     let hedge =
@@ -122,7 +122,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                         vec![set(&x.at, "fan_out", fit as i64)],
                     );
                 }
-                finding.advise(format!("respond without the slowest calls, or reduce the tail latency of {}", leaf.id))
+                finding.advise(phrase!("respond without the slowest calls, or reduce the tail latency of {}", leaf.id))
             });
         }
     }

@@ -37,7 +37,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 if !which.is_empty() {
                     which.push(',');
                 }
-                let text = format!(
+                let text = phrase!(
                     "{} at {}{which} can use {}% of the error budget; at most 10% ({}) is recommended",
                     service.id,
                     show_availability(a.up(), a.down()),
@@ -49,7 +49,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                     finding = finding.because(call.at.field("client_avail_dependency"));
                 }
                 let finding = finding.fields(["objective"]);
-                let words = format!("respond without {} when it is down: cached, degraded or queued", service.id);
+                let words = phrase!("respond without {} when it is down: cached, degraded or queued", service.id);
                 if spares(w, service) { finding.fix(2, words, soften(w, service)) } else { finding.advise(words) }
             });
         }

@@ -19,8 +19,8 @@ fn check(rule: &'static Rule, s: &SloView<'_>, out: &mut Out<'_>) {
     }
     out.report(rule, &[&s.at], t, |finding| {
         let text = match never {
-            None => format!("{} has no burn-rate alert, so its error budget can run out unnoticed", s.id),
-            Some(burn) => format!(
+            None => phrase!("{} has no burn-rate alert, so its error budget can run out unnoticed", s.id),
+            Some(burn) => phrase!(
                 "{}: the alert for a burn rate of {} cannot fire; the highest possible rate is {}",
                 s.id,
                 show_short(burn),

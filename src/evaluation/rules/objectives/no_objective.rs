@@ -18,7 +18,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         };
         out.report(rule, &[&x.at], t, |finding| {
             let mut finding = finding
-                .says(format!("{} has no objective, but its entry service {entry} {is} {}", x.id, tier.word()))
+                .says(phrase!("{} has no objective, but its entry service {entry} {is} {}", x.id, tier.word()))
                 .fields(["entry_service"]);
             let mut id = format!("{}-success", x.id);
             id.truncate(64);

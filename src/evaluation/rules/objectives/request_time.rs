@@ -25,7 +25,7 @@ fn check(rule: &'static Rule, slo: &SloView<'_>, out: &mut Out<'_>) {
     let Some(objective) = t.mention(slo.objective()).map(Fraction::get) else { return };
     t.take(slo.threshold());
     out.report(rule, &[&slo.at], t, |finding| {
-        let from = slow.region.map_or_else(String::new, |region| format!(" from {region}"));
+        let from = slow.region.map_or_else(Phrase::new, |region| phrase!(" from {region}"));
         let (who, but) = if slow.share < 1.0 - 1e-9 {
             (
                 format!("{} of the requests", percent(slow.share)),
@@ -34,7 +34,7 @@ fn check(rule: &'static Rule, slo: &SloView<'_>, out: &mut Out<'_>) {
         } else {
             ("requests".to_owned(), "the threshold is".to_owned())
         };
-        let text = format!(
+        let text = phrase!(
             "{who}{from} take at least {}, but {but} {}: {}",
             show_ms(slow.time.ms),
             show_ms(threshold),
@@ -62,8 +62,8 @@ fn faster(mut finding: Finding, w: &System<'_>, slow: &Deciding) -> Finding {
         slow.slowest_call().and_then(|n| w.call_at(n)).and_then(|c| Some((c.clone(), c.caller()?, c.callee()?)))
     else {
         return finding.advise(match slow.region {
-            Some(region) => format!("serve the clients in {region} from a region near them, with their data"),
-            None => "run independent calls in parallel, or respond without the slowest".to_owned(),
+            Some(region) => phrase!("serve the clients in {region} from a region near them, with their data"),
+            None => phrase!("run independent calls in parallel, or respond without the slowest"),
         });
     };
     if let (Some(here), Some(there)) = (caller.stated().placement(), callee.stated().placement())
@@ -72,12 +72,12 @@ fn faster(mut finding: Finding, w: &System<'_>, slow: &Deciding) -> Finding {
         let zones = Value::Array(there.iter().map(|zone| zone.id.text().into()).collect_vec());
         finding = finding.fix(
             3,
-            format!("run {} in the region of {}", caller.id, callee.id),
+            phrase!("run {} in the region of {}", caller.id, callee.id),
             vec![set(&caller.at, "placement", zones)],
         );
     }
     if call.stated().per_request().is_some_and(|n| n > 1.0) {
-        let words = format!("make the calls to {} in parallel, or as one batch", callee.id);
+        let words = phrase!("make the calls to {} in parallel, or as one batch", callee.id);
         finding = finding.fix(2, words, vec![set(&call.at, "parallel", true)]);
     }
     finding.because(call.at.field("per_request"))

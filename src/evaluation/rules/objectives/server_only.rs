@@ -17,7 +17,7 @@ fn check(rule: &'static Rule, s: &SloView<'_>, out: &mut Out<'_>) {
     let at = s.at.field("measured_at");
     t.note(at, Origin::Stated, Shown::Word("server"));
     out.report(rule, &[&s.at], t, |finding| {
-        finding.says(format!("{} does not count failures of the network and load balancer", s.id)).because(at).set(
+        finding.says(phrase!("{} does not count failures of the network and load balancer", s.id)).because(at).set(
             1,
             "measure at the load balancer",
             "measured_at",

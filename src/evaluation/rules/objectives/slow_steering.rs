@@ -119,7 +119,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             }
             let used = c.outage * c.weight;
             finding
-                .about(format!(
+                .about(phrase!(
                     "{} costs {} of downtime ({}), but the error budget is {} in {}",
                     c.failure.id,
                     show_ms(used),

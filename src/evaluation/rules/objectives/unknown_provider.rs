@@ -31,7 +31,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             out.report(rule, &[&provider.at], t, |finding| {
                 let (limit, objective) = (allowed / need.share, show_availability(objective.get(), allowed));
                 finding
-                    .says(format!(
+                    .says(phrase!(
                         "requests fail while {} is down, which alone can miss the objective of {objective}",
                         provider.id
                     ))
@@ -40,7 +40,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                         "it is available less than {} of the time",
                         show_availability(1.0 - limit, limit)
                     ))
-                    .advise(format!("state the availability that {} promises in its contract", provider.id))
+                    .advise(phrase!("state the availability that {} promises in its contract", provider.id))
             });
         }
     }

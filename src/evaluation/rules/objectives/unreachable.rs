@@ -75,13 +75,13 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         t.take(s.objective());
         t.take(s.window());
         out.report(rule, &[&s.at], t, |finding| {
-            let entry = x.stated().entry_service().as_ref().map_or("the entry service", |e| e);
+            let entry = x.stated().entry_service().as_ref().map_or_else(|| "the entry service".into(), Phrase::of);
             let parts = match needs.services.len() - 1 + needs.datasets.len() {
-                0 => format!("{entry} provides"),
-                1 => format!("{entry} and its hard dependency provide"),
-                n => format!("{entry} and its {n} hard dependencies provide"),
+                0 => phrase!("{entry} provides"),
+                1 => phrase!("{entry} and its hard dependency provide"),
+                n => phrase!("{entry} and its {n} hard dependencies provide"),
             };
-            let text = format!(
+            let text = phrase!(
                 "{}: the objective is {}, but {parts} {} {}: {} min too much downtime per {}",
                 s.id,
                 show_availability(objective, allowed),
@@ -101,7 +101,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 } else {
                     "every request needs".to_owned()
                 };
-                format!(
+                phrase!(
                     "{}: the objective is {}, but {who} {provider}, which promises only {}: {} min too much \
                      downtime per {} from {provider} alone",
                     s.id,
@@ -137,7 +137,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 if leaf && spares(w, service) && down_without(w, &x, service).is_some_and(|left| left <= allowed) {
                     finding = finding.fix(
                         2,
-                        format!("make {} a soft dependency: respond without it when it is down", service.id),
+                        phrase!("make {} a soft dependency: respond without it when it is down", service.id),
                         soften(w, service),
                     );
                 }
@@ -167,11 +167,8 @@ fn replace_provider(w: &System<'_>, provider: &ServiceView<'_>, enough: bool, mu
                 set(&c.at, "idempotency.mode", "keyed"),
             ]);
         }
-        let words = format!(
-            "queue the call to {}, with an idempotency key: confirm the request first; this works only if the response does not depend on that call",
-            provider.id
-        );
-        finding = finding.fix(3, words, edits);
+        let words = phrase!("queue the call to {}, with an idempotency key: confirm the request first", provider.id);
+        finding = finding.fix(3, words, edits).at_price("this works only if the response does not depend on that call");
     }
-    finding.advise(format!("add a second provider, and switch to it while {} is down", provider.id))
+    finding.advise(phrase!("add a second provider, and switch to it while {} is down", provider.id))
 }

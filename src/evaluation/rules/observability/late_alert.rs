@@ -17,7 +17,7 @@ fn check(rule: &'static Rule, s: &SloView<'_>, out: &mut Out<'_>) {
     let budget = (1.0 - objective) * window;
     let Some(waits) = t.num(first.r#for()).filter(|ms| *ms >= budget) else { return };
     out.report(rule, &[&first.at], t, |finding| {
-        let text = format!(
+        let text = phrase!(
             "it fires after {}, but a full outage uses up the error budget of {} in {}",
             show_ms(waits),
             s.id,

@@ -25,18 +25,19 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         {
             let Some((first, others)) = calls else { continue };
             let more = if *others > 0 { format!(" and {others} more calls") } else { String::new() };
-            hidden.push(format!("{what} of {}{more}", first.id));
+            hidden.push(phrase!("{what} of {}{more}", first.id));
             edits.push(set(&v.at, field, true));
             finding = finding.fields([field]);
             if field == "attempt_number_recorded" {
                 finding = finding.because(first.at.field("attempts"));
             }
         }
-        finding.says(format!("traces do not show {}: retry amplification is not visible", hidden.join(" or "))).fix(
-            1,
-            "record the attempt number on each span and as a metric",
-            edits,
-        )
+        finding
+            .says(phrase!(
+                "traces do not show {}: retry amplification is not visible",
+                Phrase::separated(&hidden, " or ")
+            ))
+            .fix(1, "record the attempt number on each span and as a metric", edits)
     });
 }
 

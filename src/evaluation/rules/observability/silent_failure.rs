@@ -57,7 +57,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             let mode = mode.in_prose();
             let mut edits = Vec::new();
             let (metric, text, words) = if let Some(id) = found.first() {
-                let text = format!("{mode} ({}) is visible in metric.{id}, but no alert uses it", f.at);
+                let text = phrase!("{mode} ({}) is visible in metric.{id}, but no alert uses it", f.at);
                 (id.to_string(), text, format!("add an alert: {threshold}"))
             } else {
                 let metric = format!("sees-{}", f.id);
@@ -65,7 +65,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 edits.push(Edit::set(format!("{path}.expr"), expr));
                 edits.push(Edit::set(format!("{path}.catalogue"), entry));
                 edits.push(Edit::set(format!("{path}.detects"), Value::Array(vec![f.id.as_ref().into()])));
-                let text = format!("{mode} ({}) would not be detected: no metric covers it", f.at);
+                let text = phrase!("{mode} ({}) would not be detected: no metric covers it", f.at);
                 (metric, text, format!("add a metric and an alert: {expr} ({entry}), {threshold}"))
             };
             let alert = format!("on-{}", f.id);

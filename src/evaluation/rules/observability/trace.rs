@@ -41,7 +41,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         t.take(c.trace_context());
         out.report(rule, &[&c.at], t, |finding| {
             finding
-                .says(format!("{} does not propagate the trace context: traces end there", c.id))
+                .says(phrase!("{} does not propagate the trace context: traces end there", c.id))
                 .fields(["trace_context"])
                 .set(1, "propagate the header", "trace_context", true)
         });
@@ -54,7 +54,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         }
         out.report(rule, &[&q.at], t, |finding| {
             let mut finding = finding
-                .says(format!("messages of {} carry no trace context: traces end there", q.id))
+                .says(phrase!("messages of {} carry no trace context: traces end there", q.id))
                 .fields(["trace_context"]);
             if q.stated().trace_context().is_none() {
                 let links = vec![Edit::set("validation.span_links_async", true)];

@@ -42,7 +42,7 @@ fn missing(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
         if open > 0.0 && open < recovery * PROBE {
             edits.push(set(&c.at, "breaker.open", round_span(recovery * PROBE, true)));
         }
-        let callee = callee.map_or("the callee", |s| s.id.as_ref());
+        let callee = callee.map_or_else(|| "the callee".into(), |s| Phrase::of(s.id));
         let what = if c.stated().outlier_ejection().is_some() {
             "ejects none of its few hosts and has no circuit breaker"
         } else if c.breaker_kind().stated() {
@@ -51,7 +51,7 @@ fn missing(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
             "states no circuit breaker"
         };
         finding
-            .says(format!("{} {what}, so requests wait for timeouts while {callee} is down", c.id))
+            .says(phrase!("{} {what}, so requests wait for timeouts while {callee} is down", c.id))
             .fields(["breaker.kind"])
             .fix(1, "add a circuit breaker on the failure rate, one per host", edits)
     });
@@ -70,7 +70,7 @@ fn hasty(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
     out.report(rule, &[&c.at], t, |finding| {
         let longer = round_span(recovery * PROBE, true);
         finding
-            .about(format!(
+            .about(phrase!(
                 "the breaker probes {} every {}, although its recovery takes {}",
                 callee.id,
                 show_ms(open),

@@ -64,7 +64,7 @@ fn check(rule: &'static Rule, c: &CacheView<'_>, out: &mut Out<'_>) {
         let at_best = if capacity.at.field == "node_capacity" { " on the nodes that can serve reads" } else { "" };
         let (store, most) = (capacity.of, per_s(capacity.per_s));
         let finding = finding
-            .says(format!(
+            .says(phrase!(
                 "while {} is cold, {store} receives {}{}, but can handle only {most}{at_best}",
                 c.id,
                 per_s(load),
@@ -72,14 +72,14 @@ fn check(rule: &'static Rule, c: &CacheView<'_>, out: &mut Out<'_>) {
             ))
             .fields(["cold_tested", "stampede_guard"])
             .because(capacity.at)
-            .condition(format!("the cold load is above the capacity of {store}, {most}"))
+            .condition(phrase!("the cold load is above the capacity of {store}, {most}"))
             .fix(2, "coalesce and limit cache misses, and test a cold start", edits);
         if capacity.at.field != "capacity" {
             return finding;
         }
         finding.fix(
             3,
-            format!("scale {store} to {} or more", per_s_at_least(load)),
+            phrase!("scale {store} to {} or more", per_s_at_least(load)),
             vec![set(&capacity.at, "capacity", per_s_at_least(load))],
         )
     });
@@ -118,7 +118,7 @@ fn unknown_capacity(rule: &'static Rule, c: &CacheView<'_>, cold: f64, capacity:
         };
         let edits = vec![set(&c.at, "cold_tested", true), set(&c.at, "stampede_guard", "single_flight")];
         finding
-            .says(format!("while {} is cold, {store} receives {load}", c.id))
+            .says(phrase!("while {} is cold, {store} receives {load}", c.id))
             .fields(["cold_tested", "stampede_guard"])
             .condition(condition)
             .fix(2, "coalesce and limit cache misses, and test a cold start", edits)

@@ -23,7 +23,7 @@ fn dropped(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
         let (down, kept) = (show_ms(outage.ms), rounded_up(2.0 * outage.ms).to_string());
         let edits = vec![set(&q.at, "dlq", true), set(&q.at, "dlq_replay", kept.clone())];
         finding
-            .about(format!(
+            .about(phrase!(
                 "{} can be down for {down}, but a message is dropped after {} of deliveries",
                 outage.of,
                 show_ms(tried)
@@ -49,13 +49,13 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
     let tried = q.redelivery_ms(&mut Provenance::new()).unwrap_or(0.0);
     let (severity, cause, needed, text) = if let Some(outage) = longest(q, |o| exceeds(o.ms, kept.max(tried))) {
         t.extend(&outage.trace);
-        (Severity::Error, outage.at, outage.ms, format!("{} can be down for {}", outage.of, show_ms(outage.ms)))
+        (Severity::Error, outage.at, outage.ms, phrase!("{} can be down for {}", outage.of, show_ms(outage.ms)))
     } else if let (Some(QueueKind::BrokerQueue), Some(Or::A(age))) = (*q.stated().kind(), *q.stated().max_age())
         && age.get() > kept
     {
         // A standard queue of SQS counts the age of a dead letter from its first arrival.
         t.take(q.max_age());
-        (Severity::Warn, q.at.field("max_age"), age.get(), format!("a message can be {age} old when it fails"))
+        (Severity::Warn, q.at.field("max_age"), age.get(), phrase!("a message can be {age} old when it fails"))
     } else {
         return;
     };
@@ -63,9 +63,9 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
         let age = q.retention().and_then(|known| known.value).map_or(0.0, Span::get);
         let longer = rounded_up((2.0 * needed).max(age)).to_string();
         finding
-            .about(format!("{text}, but dead letters are kept for only {}", show_ms(kept)))
+            .about(phrase!("{text}, but dead letters are kept for only {}", show_ms(kept)))
             .fields(["dlq_replay"])
             .because(cause)
-            .set(0, format!("keep dead letters for {longer}"), "dlq_replay", longer)
+            .set(0, phrase!("keep dead letters for {longer}"), "dlq_replay", longer)
     });
 }

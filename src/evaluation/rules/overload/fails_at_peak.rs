@@ -20,6 +20,6 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     };
     let Some(at) = collapse.parts.first().filter(|_| !is_explained(rule, w, out, collapse, grade)) else { return };
     out.report_at(super::error_if(grade == Grade::Error), rule, &[at], out.trace(), |finding| {
-        worded(finding, w, &format!("in a simulation, the system {result}"), &Fault::none(), collapse)
+        worded(finding, w, &phrase!("in a simulation, the system {result}"), &Fault::none(), collapse)
     });
 }

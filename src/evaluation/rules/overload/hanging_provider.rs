@@ -1,69 +1,73 @@
-//! OVL-25: calls to a provider that hangs take all threads of their caller.
+//! OVL-25: calls to a dependency that hangs take all threads of a service, also from requests that do not need it.
 
-use crate::evaluation::numbers::served::{Cause, Slowdown, World, served};
+use crate::evaluation::numbers::served::{Limit, Model, Slowdown, World, healthy, served};
 use crate::evaluation::rules::deadlines::allotment::by_threads;
 use crate::evaluation::rules::prelude::*;
 
 rule!(
-    "OVL-25" "provider-takes-all-threads" Warn Justified Outage, "a provider that hangs takes all threads of its caller",
+    "OVL-25" "provider-takes-all-threads" Warn Justified Outage, "a dependency that hangs takes all threads of its caller",
     topic LongWait,
-    headline "if {callee} hangs, it takes all threads of {caller}"; looks_back
+    headline "if {callee} hangs, all requests wait for a thread"; looks_back
 );
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
-    for c in w.calls().filter(CallView::is_awaited) {
-        let (Some(caller), Some(provider)) = (c.caller(), c.callee().filter(ServiceView::is_external)) else {
-            continue;
-        };
+    let (model, network) = (Model::of(w), w.network());
+    let Some(fewest) = model.fewest_slots() else { return };
+    let mut tried = foldhash::HashSet::default();
+    for edge in &network.edges {
+        let Some(c) = edge.call.and_then(|number| w.call_at(number)) else { continue };
         // DDL-03 reports a call without a timeout.
         let Some(Or::A(timeout)) = *c.stated().timeout() else { continue };
-        let Some(threads) = w.threads_of(caller.id) else {
+        // Each world takes a walk through the whole system, and most dependencies hold too few threads to matter.
+        let most_held = healthy(w).admitted[edge.to] * timeout.get() / 1000.0 * f64::from(c.retry().requests);
+        if !c.is_awaited() || !model.is_needed[edge.from] || 2.0 * most_held < fewest || !tried.insert(edge.to) {
             continue;
-        };
+        }
         // A stated slowdown has its own size, and other rules judge it.
-        let is_stated =
-            w.failures().any(|f| *f.stated().mode() == Some(FailureMode::DepSlow) && f.strikes(&provider.at));
-        if is_stated || out.so_far(rule).any(|f| f.grade().is_proven() && f.at().contains(&threads.at)) {
+        let callee = network.parts[edge.to];
+        if w.failures().any(|f| *f.stated().mode() == Some(FailureMode::DepSlow) && f.strikes(&callee)) {
             continue;
         }
-        let world = World { slow: vec![(provider.at, Slowdown::Hang)], ..World::default() };
-        let result = served(w, &world);
-        let mut full = result.limits.iter().filter(|limit| limit.is_needed && limit.edge.is_none());
-        // Free threads are of no use if every request is stated to fail without the provider.
-        let is_vital = *c.stated().critical() == Some(true);
-        let is_own = |cause: Cause| match cause {
-            Cause::Gate { gate, is_moot, .. } => gate.at.field("") == threads.at && !(is_moot && is_vital),
-            _ => false,
-        };
-        let Some((limit, after)) =
-            full.find_map(|limit| Some((limit, limit.exhausted_after().filter(|_| is_own(limit.cause))?)))
-        else {
-            continue;
-        };
-        let t = limit.harm(w, &world).trace;
-        if !t.is_proven() {
-            continue;
+        let world = World { slow: vec![(callee, Slowdown::Hang)], ..World::default() };
+        let causes = served(w, &world).causes(w, &world);
+        // Few requests call most providers, so a brief that states nothing else may have other requests too.
+        let is_provider = c.callee().is_some_and(|to| to.is_external());
+        let may_be_rare = is_provider && c.stated().critical().is_none() && c.stated().per_request().is_none();
+        let is_harmful = |limit: &&Limit| limit.has_bystanders() || may_be_rare && limit.exhausted_after().is_some();
+        if let Some(limit) = causes.iter().find(is_harmful) {
+            // Several parts can call it, and the limit can be further up.
+            let direct = limit.waiting_call(w).filter(|call| call.callee().is_some_and(|to| to.at == callee));
+            report(rule, w, &direct.unwrap_or(c), limit, &world, out);
         }
-        out.report(rule, &[&c.at], t, |finding| {
-            let text = format!("{}, so at the peak all its requests wait after {}", limit.text(w), show_ms(after));
-            let finding = finding.says(text).fields(["timeout"]).because(threads.at.field("limit"));
-            let finding = match by_threads(w, &c).filter(|shorter| shorter.get() < timeout.get()) {
-                Some(shorter) => {
-                    let held =
-                        c.admitted_peak().unwrap_or(0.0) * shorter.get() / 1000.0 * f64::from(c.retry().attempts);
-                    let words = format!(
-                        "lower the timeout to {shorter}; \
-                         the calls then hold {} threads, but one that timed out may still succeed",
-                        held.ceil()
-                    );
-                    finding.set(0, words, "timeout", shorter.to_string())
-                }
-                None => finding,
-            };
-            finding.advise(format!(
-                "limit the concurrent calls to {} and reject the others, or move them behind a queue",
-                provider.id
-            ))
-        });
     }
+}
+
+fn report(rule: &'static Rule, w: &System<'_>, c: &CallView<'_>, limit: &Limit, world: &World, out: &mut Out<'_>) {
+    let (Some(after), Some(callee), Some(Or::A(timeout))) =
+        (limit.exhausted_after(), c.callee(), *c.stated().timeout())
+    else {
+        return;
+    };
+    let harm = limit.harm(w, world);
+    let is_reported = out.so_far(rule).any(|f| f.grade().is_proven() && f.at().contains(&harm.field.field("")));
+    // Only the wait for a pool is worth a question; a default rate would raise one for every call.
+    if is_reported || harm.trace.deciding().iter().any(|input| input.at.field != "max_pending") {
+        return;
+    }
+    out.report(rule, &[&c.at], harm.trace, |finding| {
+        let is_direct = c.caller().is_some_and(|caller| caller.at == harm.at);
+        let arithmetic = limit.text_for(w, if is_direct { None } else { Some(callee.at.name()) });
+        let text = phrase!("{arithmetic}, so at the peak all its requests wait after {}", show_ms(after));
+        let mut finding =
+            finding.says(text).fields(["timeout"]).because(harm.field).condition("calls wait for a free connection");
+        if let Some(shorter) = by_threads(w, c).filter(|shorter| shorter.get() < timeout.get()) {
+            let held = (limit.held_by_stall() * shorter.get() / timeout.get()).ceil();
+            let risk = if c.is_optional() { "" } else { ", but one that timed out may still succeed" };
+            finding = finding
+                .set(0, format!("lower the timeout to {shorter}"), "timeout", shorter.to_string())
+                .at_price(format!("the calls then hold {held} threads{risk}"));
+        }
+        let or_queue = if c.is_optional() { "" } else { ", or move them behind a queue" };
+        finding.advise(phrase!("limit the concurrent calls to {} and reject the others{or_queue}", callee.id))
+    });
 }

@@ -59,7 +59,8 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
                 "one key gets more than {} of the messages",
                 percent((each - others).max(0.0) / load.average)
             ))
-            .set(2, "send the messages without a key; this gives up their order", "ordering", "none")
+            .set(2, "send the messages without a key", "ordering", "none")
+            .at_price("this gives up their order")
             .advise("order by a key with more values, or process the messages of a key in batches")
     });
 }

@@ -113,11 +113,11 @@ fn shedding(rule: &'static Rule, shed: &ShedView<'_>, out: &mut Out<'_>) {
     out.report_at(Severity::Warn, rule, &[&shed.at], t, |finding| {
         let (starts, peak) = (Amount::Share(starts.get()), Amount::Share(peak));
         finding
-            .about(format!("shedding starts at {starts} utilisation, but {} reaches {peak} at every peak", s.id))
+            .about(phrase!("shedding starts at {starts} utilisation, but {} reaches {peak} at every peak", s.id))
             .fields(["threshold"])
             .because(s.at.field("capacity"))
-            .condition(format!("the peak utilisation of {} is above {starts}", s.id))
-            .advise(format!("add capacity to {}, or raise the threshold", s.id))
+            .condition(phrase!("the peak utilisation of {} is above {starts}", s.id))
+            .advise(phrase!("add capacity to {}, or raise the threshold", s.id))
     });
 }
 

@@ -1,6 +1,7 @@
 //! OVL-09: the use of a resource exceeds its limit, or is about to.
 
 use super::{PLANNED, counted, error_if};
+use crate::evaluation::numbers::served::{Limit, World};
 use crate::evaluation::numbers::sizing::{Row, Subject, Weight, sizing};
 use crate::evaluation::rules::allotment;
 use crate::evaluation::rules::prelude::*;
@@ -26,10 +27,10 @@ struct Shortage {
     severity: Severity,
     /// The limit that would be used up.
     need: f64,
-    text: String,
-    condition: String,
+    text: Phrase,
+    condition: Phrase,
     /// A change that needs no higher limit.
-    repair: Option<(String, Vec<Edit>)>,
+    repair: Option<(Phrase, Vec<Edit>)>,
     trace: Provenance,
 }
 
@@ -47,10 +48,10 @@ impl Resource<'_> {
         if self.is_rate { per_s(amount) } else { show_short(amount) }
     }
 
-    fn shortage(&self, severity: Severity, need: f64, text: String, inputs: &Provenance) -> Shortage {
+    fn shortage(&self, severity: Severity, need: f64, text: Phrase, inputs: &Provenance) -> Shortage {
         let mut trace = self.trace.clone();
         trace.extend(inputs);
-        let condition = format!("the peak use is above {}", self.show(self.limit));
+        let condition = phrase!("the peak use is above {}", self.show(self.limit));
         Shortage { severity, need, text, condition, repair: None, trace }
     }
 
@@ -77,7 +78,7 @@ impl Resource<'_> {
         t.take(self.l.peak_use());
         // A measured count cannot pass its limit, so one that reaches it has been cut off.
         let full = exceeds(used, self.limit) || !self.is_rate && used >= self.limit;
-        let text = format!("{} of {} are in use at the peak", self.show(used), self.show(self.limit));
+        let text = phrase!("{} of {} are in use at the peak", self.show(used), self.show(self.limit));
         Some(self.shortage(error_if(full), used, text, &t))
     }
 
@@ -105,13 +106,13 @@ impl Resource<'_> {
         let limit = self.show(self.limit);
         let text = match self.peak_use() {
             Some(used) => {
-                format!(
+                phrase!(
                     "{} of {limit} are in use at the peak, and {most} instances need {}",
                     self.show(used),
                     self.show(all)
                 )
             }
-            None => format!(
+            None => phrase!(
                 "{} x {} need {}, but the limit is {limit}",
                 counted(most, "instance"),
                 self.show(each),
@@ -120,7 +121,7 @@ impl Resource<'_> {
         };
         let mut found = self.shortage(error_if(exceeds(all, self.limit)), all, text, &t);
         found.condition =
-            format!("the use grows with the fleet, to more than {}", counted((self.limit / each).floor(), "instance"));
+            phrase!("the use grows with the fleet, to more than {}", counted((self.limit / each).floor(), "instance"));
         Some(found)
     }
 
@@ -136,23 +137,23 @@ impl Resource<'_> {
             let unknown = pools.iter().find(|p| p.instances.open.is_some())?;
             t.wait_for(unknown.instances.open?);
             let fit = counted(((self.limit * self.copies.least - all) / unknown.size).floor() + 1.0, "instance");
-            let text = format!("{} connections suffice for {fit} with a pool of {}", self.limit, unknown.size);
-            let condition = format!("more than {fit} of the caller run");
+            let text = phrase!("{} connections suffice for {fit} with a pool of {}", self.limit, unknown.size);
+            let condition = phrase!("more than {fit} of the caller run");
             return Some(Shortage { condition, ..self.shortage(Severity::Warn, self.limit, text, &t) });
         };
         let sum = match pools.as_slice() {
-            [one] => format!("{} with a pool of {}", counted(one.instances.least, "instance"), one.size),
-            several => format!("the pools of {} calls", several.len()),
+            [one] => phrase!("{} with a pool of {}", counted(one.instances.least, "instance"), one.size),
+            several => phrase!("the pools of {} calls", several.len()),
         };
         let text = if always.is_none() {
             for p in &pools {
                 t.extend(&p.surge.1);
             }
-            format!("{sum} can open {all} connections, and {rolling} during a rollout, but the limit is {limit}")
+            phrase!("{sum} can open {all} connections, and {rolling} during a rollout, but the limit is {limit}")
         } else if rolling > all {
-            format!("{sum} can open {all} connections, but the limit is {limit}; during a rollout {rolling}")
+            phrase!("{sum} can open {all} connections, but the limit is {limit}; during a rollout {rolling}")
         } else {
-            format!("{sum} can open {all} connections, but the limit is {limit}")
+            phrase!("{sum} can open {all} connections, but the limit is {limit}")
         };
         // A measured use below the limit shows that the pools are not full today.
         let grows = self.l.peers().most > self.l.peers().now;
@@ -162,7 +163,7 @@ impl Resource<'_> {
         found.repair = pools.iter().all(|p| smaller(p.size) >= 1.0).then(|| {
             let sizes = pools.iter().map(|p| smaller(p.size).to_string()).collect_vec();
             let edits = pools.iter().map(|p| set(&p.at, p.at.field, smaller(p.size) as i64));
-            (format!("limit the pool of each instance to {}", sizes.join(", ")), edits.collect_vec())
+            (phrase!("limit the pool of each instance to {}", sizes.joined(", ")), edits.collect_vec())
         });
         Some(found)
     }
@@ -181,8 +182,8 @@ impl Resource<'_> {
         let room = if exceeded.is_some() || load.limited { 1.0 } else { HEADROOM };
         let rate = load.beyond(limit / seconds / room, &mut t)?;
         let used = match &held {
-            Some(held) => format!("{} x {} = {} are in use", per_s(rate), show_ms(held.ms), show_short(rate * seconds)),
-            None => format!("{} arrive", per_s(rate)),
+            Some(held) => phrase!("{} x {} = {} are in use", per_s(rate), show_ms(held.ms), show_short(rate * seconds)),
+            None => phrase!("{} arrive", per_s(rate)),
         };
         let but = if exceeded.is_some() { "but" } else { "and" };
         let mut rows = sizing(self.l.system()).rows.iter();
@@ -196,14 +197,14 @@ impl Resource<'_> {
             return None;
         }
         let effect = if only_delays { ", so a backlog builds during the peak" } else { "" };
-        let text = format!("{used} at the peak, {but} the limit is {}{effect}", self.show(limit));
+        let text = phrase!("{used} at the peak, {but} the limit is {}{effect}", self.show(limit));
         let severity = error_if(exceeded.is_some() && !only_delays);
         let mut found = self.shortage(severity, rate * seconds * self.limit / limit, text, &t);
         found.condition = match found.trace.deciding().first() {
             Some(input) if input.at.field == "scope" && input.at.kind == "limit" => {
                 "all instances share the limit".into()
             }
-            _ => format!("more than {} arrive at the peak", per_s(limit / seconds / room)),
+            _ => phrase!("more than {} arrive at the peak", per_s(limit / seconds / room)),
         };
         found.repair = exceeded.and_then(|limit| self.shared_limiter(limit));
         Some(found)
@@ -214,9 +215,9 @@ impl Resource<'_> {
         let row =
             sizing(self.l.system()).rows.iter().find(|row| row.field == self.l.limit().at && row.is_exceeded())?;
         let [_, need, has] = row.cells();
-        let text = format!("{} are {need} calls, but the quota is {has}", row.because);
+        let text = phrase!("{} are {need} calls, but the quota is {has}", row.because);
         let found = self.shortage(Severity::Error, self.limit * row.need? / row.has?, text, &row.trace);
-        Some(Shortage { condition: format!("the mean rate is above {}", per_s(self.limit)), ..found })
+        Some(Shortage { condition: phrase!("the mean rate is above {}", per_s(self.limit)), ..found })
     }
 
     /// The limiters of the calls that count against a quota, each with the rate of all its instances.
@@ -226,11 +227,11 @@ impl Resource<'_> {
         gates.filter(|g| g.held_ms.is_none()).map(|g| (g.clone(), g.limit * g.copies.least)).collect_vec()
     }
 
-    fn shared_limiter(&self, limit: f64) -> Option<(String, Vec<Edit>)> {
+    fn shared_limiter(&self, limit: f64) -> Option<(Phrase, Vec<Edit>)> {
         let (gate, _) = self.limiters().pop().filter(|_| self.l.calls().len() == 1)?;
         let rate = Rate::base(limit).to_string();
         let edits = vec![set(&gate.at, "scope", "fleet"), set(&gate.at, "limit", rate.clone())];
-        Some((format!("share one limit of {rate} between all instances"), edits))
+        Some((phrase!("share one limit of {rate} between all instances"), edits))
     }
 
     /// Limiters that together let more through than the quota, whatever the load is today.
@@ -244,42 +245,55 @@ impl Resource<'_> {
         if self.peak_use().is_none() && self.l.requests().is_none_or(|(load, _)| load.proven <= 0.0) {
             t.wait_for(self.l.at.field("peak_use"));
         }
-        let text = format!("the limiters of all instances allow {}, but the limit is {}", per_s(all), per_s(limit));
+        let text = phrase!("the limiters of all instances allow {}, but the limit is {}", per_s(all), per_s(limit));
         Some(Shortage { repair: self.shared_limiter(limit), ..self.shortage(Severity::Warn, all, text, &t) })
     }
 
-    /// Threads that wait for a slow callee.
+    /// Threads that wait for a callee during a stated slowdown.
     fn stalled(&self) -> Option<Shortage> {
-        self.l.stalled(self.limit).into_iter().filter(|_| !self.is_rate).find_map(|stall| {
-            let (mut t, seconds) = (stall.held.trace, stall.held.ms / 1000.0);
-            let limit = self.exceeded_by(stall.load.peak * seconds, &mut t)?;
-            let rate = stall.load.beyond(limit / seconds, &mut t)?;
-            let text = format!(
-                "while {} is slow, {} x {} hold {} threads, but the limit is {limit}",
-                stall.call.callee()?.id,
-                per_s(rate),
-                show_ms(stall.held.ms),
-                show_short(rate * seconds)
-            );
-            let mut found = self.shortage(error_if(stall.isolated), rate * seconds * self.limit / limit, text, &t);
-            let bulkhead = (self.limit / 2.0).floor().max(1.0) as i64;
-            let (call, timeout) = (&stall.call, allotment::by_threads(self.l.system(), &stall.call));
-            found.repair = Some(match timeout.filter(|_| call.callee().is_some_and(|to| !to.latency_p99().stated())) {
-                Some(timeout) => (
-                    format!(
-                        "lower the timeout of {} to {timeout}, at which it holds a quarter of the threads",
-                        call.id
-                    ),
-                    vec![set(&call.at, "timeout", timeout.to_string())],
-                ),
-                // Calls that wait for the pool would hold their threads too.
-                None => (
-                    format!("limit {} to {bulkhead} calls in flight, and reject further ones", call.id),
-                    vec![set(&call.at, "max_concurrency", bulkhead), set(&call.at, "max_pending", 0)],
-                ),
-            });
-            Some(found)
-        })
+        let w = self.l.system();
+        if *self.l.stated().kind() != Some(ResourceLimitKind::Threads) {
+            return None;
+        }
+        for failure in w.failures().filter(|f| *f.stated().mode() == Some(FailureMode::DepSlow)) {
+            if matches!(failure.stated().stance(), Some(Stance::FailStop | Stance::OutOfScope)) {
+                continue;
+            }
+            let Some((worlds, _)) = World::of(&failure, &mut Provenance::new()) else { continue };
+            for world in worlds {
+                let result = served::served(w, &world);
+                let is_own =
+                    |limit: &&Limit| limit.gate() == Some(self.l.limit().at) && limit.exhausted_after().is_some();
+                if let Some(limit) = result.limits.iter().find(is_own) {
+                    let is_promised = *failure.stated().stance() == Some(Stance::TolerateTransparent);
+                    return self.stalled_at(limit, &world, error_if(is_promised || limit.has_bystanders()));
+                }
+            }
+        }
+        None
+    }
+
+    fn stalled_at(&self, limit: &Limit, world: &World, severity: Severity) -> Option<Shortage> {
+        let w = self.l.system();
+        let (harm, call) = (limit.harm(w, world), limit.waiting_call(w)?);
+        let mut found = self.shortage(severity, self.limit * harm.overuse?, harm.text, &harm.trace);
+        if found.trace.deciding().iter().any(|input| input.at == call.max_pending().at) {
+            found.condition = phrase!("calls wait while the pool of {} is full", call.id);
+        }
+        let bulkhead = (self.limit / 2.0).floor().max(1.0) as i64;
+        let is_timed = call.callee().is_some_and(|to| to.latency_p99().stated());
+        found.repair = Some(match allotment::by_threads(w, &call) {
+            Some(timeout) if !is_timed => (
+                phrase!("lower the timeout of {} to {timeout}, at which it holds a quarter of the threads", call.id),
+                vec![set(&call.at, "timeout", timeout.to_string())],
+            ),
+            // Calls that wait for the pool would hold their threads too.
+            _ => (
+                phrase!("limit {} to {bulkhead} calls in flight, and reject further ones", call.id),
+                vec![set(&call.at, "max_concurrency", bulkhead), set(&call.at, "max_pending", 0)],
+            ),
+        });
+        Some(found).filter(|found| found.need.is_finite())
     }
 }
 
@@ -314,7 +328,7 @@ fn check(rule: &'static Rule, l: &LimitView<'_>, out: &mut Out<'_>) {
             finding = finding.fields(["peak_use"]);
         }
         if let Some(instances) = finding.waits_for().into_iter().find(|at| at.field == "replicas") {
-            return finding.advise(format!("state {instances}"));
+            return finding.advise(phrase!("state {instances}"));
         }
         match worst.repair {
             Some((words, edits)) if alone => finding = finding.fix(1, words, edits),
@@ -331,13 +345,12 @@ fn check(rule: &'static Rule, l: &LimitView<'_>, out: &mut Out<'_>) {
             None => (Value::from(need as i64), r.show(need)),
         };
         let each = match (l.stated().scope(), l.stated().service()) {
-            (Some(LimitScope::Instance), Some(service)) => format!(" on each instance of {}", service.id),
-            (Some(LimitScope::Instance), None) => " on each instance".to_owned(),
-            _ => String::new(),
+            (Some(LimitScope::Instance), Some(service)) => phrase!(" on each instance of {}", service.id),
+            (Some(LimitScope::Instance), None) => phrase!(" on each instance"),
+            _ => Phrase::new(),
         };
-        let noun =
-            if *l.stated().kind() == Some(crate::model::brief::ResourceLimitKind::Threads) { " threads" } else { "" };
-        let words = format!("raise the limit to {shown}{noun}{each}, and alert at {}", Amount::Share(PLANNED));
+        let noun = if *l.stated().kind() == Some(ResourceLimitKind::Threads) { " threads" } else { "" };
+        let words = phrase!("raise the limit to {shown}{noun}{each}, and alert at {}", Amount::Share(PLANNED));
         let is_consumer =
             l.stated().service().as_ref().and_then(|id| l.system().service(id)).is_some_and(|s| s.only_consumes());
         finding.set(1, words, "limit", value).advise(if is_consumer {

@@ -27,7 +27,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             continue;
         };
         out.report_at(super::error_if(grade == Grade::Error), rule, &[at], out.trace(), |finding| {
-            worded(finding, w, &format!("if {}, the system {result}", tried.fault.title()), &tried.fault, collapse)
+            worded(finding, w, &phrase!("if {}, the system {result}", tried.fault.in_words()), &tried.fault, collapse)
         });
     }
 }

@@ -49,7 +49,7 @@ impl Loss {
     pub fn report(self, rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
         let Self { outage, bridged, overflows_at, at, trace } = self;
         out.report_at(error_if(outage.expected), rule, &[&q.at], trace, |finding| {
-            let down = format!("{} can be down for {}", outage.of, show_ms(outage.ms));
+            let down = phrase!("{} can be down for {}", outage.of, show_ms(outage.ms));
             let finding = finding.because(at).because(outage.at);
             let mut edits = keep_for(q, 2.0 * outage.ms);
             if let Some((ms, rate)) = q.time_to_fill(&mut Provenance::new()).filter(|(ms, _)| *ms < outage.ms) {
@@ -57,7 +57,7 @@ impl Loss {
                 edits.push(set(&q.at, "bound", items));
                 if overflows_at.is_some() {
                     return finding
-                        .about(format!("{down}, but at {} the queue is full after {}", per_s(rate), show_ms(ms)))
+                        .about(phrase!("{down}, but at {} the queue is full after {}", per_s(rate), show_ms(ms)))
                         .fix(1, format!("make room for {items} messages"), edits);
                 }
             }
@@ -66,7 +66,7 @@ impl Loss {
                 format!(", so {count:.0} are lost")
             });
             finding
-                .about(format!("{down}, but messages expire after {}{lost}", show_ms(bridged)))
+                .about(phrase!("{down}, but messages expire after {}{lost}", show_ms(bridged)))
                 .fix(0, format!("keep messages for {}", rounded_up(2.0 * outage.ms)), edits)
                 .advise("alert on the age of the oldest message, to end the outage sooner")
         });

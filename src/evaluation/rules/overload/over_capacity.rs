@@ -2,6 +2,7 @@
 
 use super::{PLANNED, slow_consumers};
 use crate::evaluation::numbers::capacity::{UtilisationCheck, beside, busiest_first};
+use crate::evaluation::numbers::sizing::{Row, Subject, sizing};
 use crate::evaluation::rules::partitioning::highest_safe_utilisation;
 use crate::evaluation::rules::prelude::*;
 use crate::model::system::totals;
@@ -16,6 +17,16 @@ fn planned(w: &System<'_>, s: &ServiceView<'_>) -> (f64, &'static str) {
     let most = highest_safe_utilisation(w, s).map_or(PLANNED, |most| most.min(PLANNED));
     let reserve = if most < PLANNED { ", to survive the tolerated failures" } else { "" };
     (most, reserve)
+}
+
+/// Rounds a capacity up to the same number of instances in each zone, because the fullest zone may be the one lost.
+fn for_equal_zones(s: &ServiceView<'_>, capacity: f64) -> f64 {
+    let (Some(each), Some((_, zones))) = (s.stated().instance_capacity(), s.spread_against(FailureMode::ZoneLoss))
+    else {
+        return capacity;
+    };
+    let step = each.get() * zones as f64;
+    if step > 0.0 { (capacity / step - 1e-9).ceil() * step } else { capacity }
 }
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
@@ -37,7 +48,23 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
 /// The calls to a provider that only consumers make. Their threads can hold a part of the peak back.
 pub(super) fn from_consumers(w: &System<'_>, s: &ServiceView<'_>) -> Option<f64> {
     s.admitted().filter(|load| !load.awaited)?;
-    crate::evaluation::numbers::sizing::sizing(w).rows.iter().find(|row| row.at == s.at && row.is_of_provider())?.usual
+    sizing(w).rows.iter().find(|row| row.at == s.at && row.is_of_provider())?.usual
+}
+
+/// Whether a queue takes the excess of a peak whose length is stated, and drains after it.
+fn is_levelled(w: &System<'_>, s: &ServiceView<'_>, capacity: f64) -> bool {
+    let mut inboxes = w.queues().filter(|q| q.worker().is_some_and(|own| own.at == s.at));
+    let drains = |q: QueueView<'_>| {
+        let is_timed = |row: &Row| row.at == q.at && row.subject == Subject::BurstWait && row.need.is_some();
+        q.is_durable() && sizing(w).rows.iter().any(is_timed)
+    };
+    let has_short_peaks = w
+        .workloads()
+        .all(|x| x.stated().burst().as_ref().is_some_and(|own| own.length.is_some() && own.ratio == Some(1.0)));
+    s.only_consumes()
+        && has_short_peaks
+        && inboxes.all(drains)
+        && w.network().part(&s.at).is_some_and(|part| served::mean_demand(w).parts[part].admitted < capacity)
 }
 
 /// A stated utilisation decides; otherwise the admitted load over the capacity, if both are stated.
@@ -69,47 +96,48 @@ fn service(rule: &'static Rule, w: &System<'_>, s: &ServiceView<'_>, out: &mut O
         _ => return,
     };
     let Some(util) = util.filter(|u| *u >= 1.0) else { return };
-    out.report(rule, &[&s.at], t, |finding| {
+    let only_delays = rates.is_some_and(|(_, capacity)| is_levelled(w, s, capacity.get()));
+    out.report_at(super::error_if(!only_delays), rule, &[&s.at], t, |finding| {
         let (most, why) = planned(w, s);
         let percent = show_short(most * 100.0);
         let finding = if let Some((load, capacity)) = rates {
             // The new limit is also for the calls that slow consumers hold back today.
             let wanted = s.admitted().filter(|_| s.is_external()).map_or(load, |all| all.proven.max(load));
-            let need = per_s_at_least(wanted / most);
+            let need = if most < PLANNED { for_equal_zones(s, wanted / most) } else { wanted / most };
+            let need = per_s_at_least(need);
             let sheds = w.shed_on(s.id).is_some();
             let effect = if sheds {
-                format!("{}% of its requests are rejected", show_short((1.0 - capacity.get() / load) * 100.0))
+                phrase!("{}% of its requests are rejected", show_short((1.0 - capacity.get() / load) * 100.0))
             } else if s.admitted().is_some_and(|load| !load.awaited) {
-                "messages pile up for as long as the peak lasts".to_owned()
+                phrase!("messages pile up for as long as the peak lasts")
             } else if s.is_external() && load < 1.001 * capacity.get() {
-                "it rejects any further call".to_owned()
+                phrase!("it rejects any further call")
             } else if s.is_external() {
-                format!("it rejects {}% of the calls", show_short((1.0 - capacity.get() / load) * 100.0))
+                phrase!("it rejects {}% of the calls", show_short((1.0 - capacity.get() / load) * 100.0))
             } else {
-                "its queue grows until requests fail".to_owned()
+                phrase!("its queue grows until requests fail")
             };
             let working = if s.working_share() < 1.0 { " on the instances that have a partition" } else { "" };
             let finding = finding
-                .says(format!(
+                .says(phrase!(
                     "{} receives {}/s at the peak with a capacity of {capacity}{working}, so {effect}",
                     s.id,
                     show_short(load)
                 ))
                 .fields(["capacity"])
-                .condition(format!("{} or more reach it at the peak", per_s(capacity.get())));
+                .condition(phrase!("{} or more reach it at the peak", per_s(capacity.get())));
             match s.partitions_for(load / most / capacity.get() * s.working_share()) {
-                Some(needed) => finding.advise(format!(
-                    "use {needed} partitions and instances for {percent}% utilisation; \
-                     without partitions, more instances stay idle"
-                )),
+                Some(needed) => finding.advise(phrase!(
+                    "use {needed} partitions and instances for {percent}% utilisation"
+                )).at_price("without partitions, more instances stay idle"),
                 None => finding.set(
                     1,
                     if s.is_external() {
-                        format!("agree on a limit of {need} with {}, for {percent}% utilisation; until then, send it at most {capacity}", s.id)
+                        phrase!("agree on a limit of {need} with {}, for {percent}% utilisation, and until then send it at most {capacity}", s.id)
                     } else if let Some(instances) = totals::instances_after(w.written(), &set(&s.at, "capacity", &*need)) {
-                        format!("run {instances} instances, for {percent}% utilisation{why}")
+                        phrase!("run {instances} instances, for {percent}% utilisation{why}")
                     } else {
-                        format!("provide capacity for {percent}% utilisation{why}: {need}")
+                        phrase!("provide capacity for {percent}% utilisation{why}: {need}")
                     },
                     "capacity",
                     need,
@@ -117,16 +145,16 @@ fn service(rule: &'static Rule, w: &System<'_>, s: &ServiceView<'_>, out: &mut O
             }
         } else {
             finding
-                .says(format!(
+                .says(phrase!(
                     "{} has a peak utilisation of {}%, so its queue grows until requests fail",
                     s.id,
                     show_short(util * 100.0)
                 ))
                 .fields(["util_peak"])
-                .set(1, format!("add capacity until peak utilisation is {percent}%{why}"), "util_peak", most)
+                .set(1, phrase!("add capacity until peak utilisation is {percent}%{why}"), "util_peak", most)
         };
         if s.is_external() {
-            return finding.advise(format!("ask {} for a higher limit, or send the urgent calls first", s.id));
+            return finding.advise(phrase!("ask {} for a higher limit, or send the urgent calls first", s.id));
         }
         finding.advise("shed the lowest priority first")
     });
@@ -138,7 +166,7 @@ fn contradicted(w: &System<'_>, s: &ServiceView<'_>, rates: &UtilisationCheck, f
     let (most, why) = planned(w, s);
     let (need, percent) = (per_s_at_least(rates.arrivals / most), show_short(most * 100.0));
     let mut finding = finding
-        .says(format!(
+        .says(phrase!(
             "{}: peak utilisation is stated as {}%, but {arrive}/s with a capacity of {capacity}/s are {}%",
             s.id,
             show_short(rates.stated * 100.0),
@@ -160,5 +188,5 @@ fn contradicted(w: &System<'_>, s: &ServiceView<'_>, rates: &UtilisationCheck, f
             vec![set(&s.at, "capacity", meant)],
         );
     }
-    finding.advise("remove the stated utilisation if the rates are correct; otherwise correct the rates")
+    finding.advise("remove the stated utilisation if the rates are correct").at_price("otherwise correct the rates")
 }

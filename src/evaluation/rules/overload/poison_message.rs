@@ -56,16 +56,16 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
         let harm = if is_passed { "each of them takes consumers until it expires" } else { "one of them can block it" };
         let id = q.id;
         let text = match (endless, parked) {
-            (false, _) if unparked => format!("{id} has no dead-letter queue, so a message that keeps failing is lost"),
-            (false, _) => format!(
+            (false, _) if unparked => phrase!("{id} has no dead-letter queue, so a message that keeps failing is lost"),
+            (false, _) => phrase!(
                 "{id} states no dead-letter queue; without one, a message that keeps failing blocks it or is lost"
             ),
             (true, _) if !unlimited && !unparked => {
-                format!("{id} states no limit on the deliveries of failed messages, so {harm}")
+                phrase!("{id} states no limit on the deliveries of failed messages, so {harm}")
             }
-            (true, _) if !unparked => format!("{id} redelivers failed messages without limit, so {harm}"),
+            (true, _) if !unparked => phrase!("{id} redelivers failed messages without limit, so {harm}"),
             (true, _) => {
-                format!("{id} redelivers failed messages without limit and has no dead-letter queue, so {harm}")
+                phrase!("{id} redelivers failed messages without limit and has no dead-letter queue, so {harm}")
             }
         };
         finding.says(text).fix(1, words.join(", and "), edits)

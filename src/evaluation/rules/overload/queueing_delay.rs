@@ -79,7 +79,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         out.report_at(error_if(needed), rule, &[&s.at], t, |finding| {
             let rho = arrivals * busy / 1000.0 / servers;
             let finding = finding
-                .about(format!(
+                .about(phrase!(
                     "queueing raises p{} latency to {} at {}% utilisation, but {} allows {}",
                     show_number(objective * 100.0),
                     show_ms(time),
@@ -88,7 +88,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                     show_ms(*threshold)
                 ))
                 .fields(["capacity"])
-                .condition(format!(
+                .condition(phrase!(
                     "{} arrive at the peak and {} allows less than {}",
                     per_s(arrivals),
                     slo.id,

@@ -53,7 +53,7 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
             // AWS recommends six times the timeout of a function, which leaves time for retries after throttling.
             let (enough, seconds) = (exact_span(6.0 * limit.get()), |time: Span| show_short(time.get() / 1000.0));
             finding
-                .says(format!(
+                .says(phrase!(
                     "{} redelivers messages after {}s, but {} may work on one for {}s",
                     q.id,
                     seconds(visibility),
@@ -74,7 +74,7 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
         out.report_at(error_if(doubles && q.system().failures().any(slows)), rule, &[&q.at], t, |finding| {
             let (worst, enough) = (exact_span(worst.ceil()), rounded_up(2.0 * worst));
             finding
-                .says(format!(
+                .says(phrase!(
                     "{} redelivers messages after {visibility}, but {} can wait for {} for up to {worst}",
                     q.id,
                     s.id,
@@ -82,12 +82,8 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
                 ))
                 .fields(["visibility"])
                 .because(call.at.field("timeout"))
-                .set(
-                    0,
-                    format!("raise the visibility timeout to {enough}; after a crash, messages then wait that long"),
-                    "visibility",
-                    enough.to_string(),
-                )
+                .set(0, format!("raise the visibility timeout to {enough}"), "visibility", enough.to_string())
+                .at_price("after a crash, messages then wait that long")
                 .advise("extend the visibility of a message while it is being processed")
         });
         return;
@@ -105,12 +101,12 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
     out.report_at(error_if(doubles), rule, &[&q.at], t, |finding| {
         let enough = rounded_up(2.0 * most.get());
         let why = if always {
-            format!("{} needs {work} for each, so most are processed twice or more", s.id)
+            phrase!("{} needs {work} for each, so most are processed twice or more", s.id)
         } else {
-            format!("{} needs up to {work} (p99), so more than 1% are processed twice", s.id)
+            phrase!("{} needs up to {work} (p99), so more than 1% are processed twice", s.id)
         };
         finding
-            .says(format!("{} redelivers messages after {visibility}, but {why}", q.id))
+            .says(phrase!("{} redelivers messages after {visibility}, but {why}", q.id))
             .fields(["visibility"])
             .because(s.at.field(if timed { "service_time" } else { "latency" }))
             .set(0, format!("raise the visibility timeout to {enough}"), "visibility", enough.to_string())

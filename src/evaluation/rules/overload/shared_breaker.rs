@@ -20,7 +20,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         t.take(d.partitioning().shards());
         out.report(rule, &[&c.at], t, |finding| {
             finding
-                .about(format!(
+                .about(phrase!(
                     "one breaker covers the {shards} shards of {}, so one failing shard can block them all",
                     d.id
                 ))

@@ -36,10 +36,10 @@ pub(super) fn is_explained(rule: &Rule, w: &System<'_>, out: &Out<'_>, collapse:
 }
 
 /// Adds the cause to a sentence on the result, and the changes that may help.
-pub(super) fn worded(finding: Finding, w: &System<'_>, result: &str, fault: &Fault, collapse: &Collapse) -> Finding {
-    let finding = finding.says(format!("{result}. {}", collapse.cause.trim_end_matches('.')));
+pub(super) fn worded(finding: Finding, w: &System<'_>, result: &Phrase, fault: &Fault, collapse: &Collapse) -> Finding {
+    let finding = finding.says(phrase!("{result}. {}", collapse.cause.without_full_stop()));
     let changes = collapse.changes(w, fault).into_iter();
     let finding = changes
-        .fold(finding, |finding, (weight, words, edits)| finding.fix(weight, format!("change to {words}"), edits));
+        .fold(finding, |finding, (weight, words, edits)| finding.fix(weight, phrase!("change to {words}"), edits));
     finding.advise("run `dsbench simulate` for the highest load that works, and for other changes")
 }

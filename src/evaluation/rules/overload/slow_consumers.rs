@@ -62,9 +62,9 @@ pub(super) fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
     out.report(rule, &[&q.at], t, |finding| {
         let (id, need) = (q.id, arrive / PLANNED);
         let mut text =
-            format!("{id} receives {} and processes {}, so its backlog never drains", per_s(arrive), per_s(done));
+            phrase!("{id} receives {} and processes {}, so its backlog never drains", per_s(arrive), per_s(done));
         if let Some(active) = &active {
-            text = format!("{text}: {}", cause(active));
+            text = phrase!("{text}: {}", cause(active));
         }
         let finding = finding.says(text).because(at).fields(["rate_in"]);
         speed_up(finding.condition(format!("{} or more arrive", per_s(done))), q, need)

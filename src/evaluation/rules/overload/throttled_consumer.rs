@@ -28,15 +28,16 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
         out.report_at(super::error_if(limit == 0), rule, &[&q.at], t, |finding| {
             let (enough, at) = (started.unwrap_or(5), l.at.field("limit"));
             let finding = if limit == 0 {
-                finding.says(format!("{} has a concurrency limit of 0, so no message of {} is processed", s.id, q.id))
+                finding.says(phrase!("{} has a concurrency limit of 0, so no message of {} is processed", s.id, q.id))
             } else {
-                let text = format!(
+                let text = phrase!(
                     "{} starts {enough} consumers, but {} admits {limit}; rejected messages use up their deliveries",
-                    q.id, s.id
+                    q.id,
+                    s.id
                 );
                 finding.says(text).fields(["consumers"])
             };
-            let words = format!("raise the limit of {} to {enough}", s.id);
+            let words = phrase!("raise the limit of {} to {enough}", s.id);
             finding.because(at).fix(0, words, vec![set(&l.at, "limit", enough as i64)])
         });
         return;

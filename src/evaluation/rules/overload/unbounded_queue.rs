@@ -35,7 +35,7 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
     out.report_at(severity, rule, &[&q.at], t, |finding| {
         let finding = finding.fields(["bound"]);
         let Some(rate) = q.rate_out().value.map(|all| all.get() / q.copies(&mut Provenance::new())) else {
-            return finding.says(format!("{} is unbounded, so latency can grow without limit", q.id)).set(
+            return finding.says(phrase!("{} is unbounded, so latency can grow without limit", q.id)).set(
                 0,
                 "limit the waiting time to 1s",
                 "bound",
@@ -45,7 +45,7 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
         let deadline = w.workloads().find_map(|l| l.deadline().value).map_or(1000.0, Span::get);
         let items = (deadline / 1000.0 * rate).floor().max(1.0);
         let wait = show_ms(items / rate * 1000.0);
-        finding.says(format!("{} is unbounded: {items:.0} queued items already add {wait} of latency", q.id)).set(
+        finding.says(phrase!("{} is unbounded: {items:.0} queued items already add {wait} of latency", q.id)).set(
             0,
             format!("limit it to {items:.0} items"),
             "bound",

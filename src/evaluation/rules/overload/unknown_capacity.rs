@@ -33,15 +33,15 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     }
     out.report(rule, &[&FieldRef::single("service", "")], t, |finding| {
         let first = per_s(load.stated());
-        let mut text = format!("{} is overloaded if its capacity is below {first}", busiest.id);
+        let mut text = phrase!("{} is overloaded if its capacity is below {first}", busiest.id);
         let condition = format!("its capacity is below {first}");
         if !others.is_empty() {
             let named = others.iter().take(NAMED - 1);
-            let mut rest = named.map(|(load, s)| format!("{} below {}", s.id, per_s(load.stated()))).collect_vec();
+            let mut rest = named.map(|(load, s)| phrase!("{} below {}", s.id, per_s(load.stated()))).collect_vec();
             if let Some((next, _)) = open.get(NAMED) {
-                rest.push(format!("{} more at up to {}", open.len() - NAMED, per_s(next.stated())));
+                rest.push(phrase!("{} more at up to {}", open.len() - NAMED, per_s(next.stated())));
             }
-            text = format!("{text}; {}", rest.join(", "));
+            text = phrase!("{text}; {}", Phrase::separated(&rest, ", "));
         }
         let finding = open.iter().fold(finding, |finding, (_, s)| finding.because(s.at.field("capacity")));
         finding

@@ -24,9 +24,10 @@ fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
         let id = format!("{}-age", queue.id);
         let words = "measure the age of the oldest message, and alert on it";
         let finding = finding
-            .says(format!(
+            .says(phrase!(
                 "requests succeed while {} is down, and no metric shows its backlog in {}",
-                consumer.id, queue.id
+                consumer.id,
+                queue.id
             ))
             .fields(["queue"]);
         if !is_id(&id) || w.stated().metric().contains_key(id.as_str()) {

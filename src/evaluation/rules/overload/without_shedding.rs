@@ -44,7 +44,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         out.report(rule, &[&s.at], t, |finding| {
             let tier = if s.tier().stated() { format!(" ({tier})") } else { String::new() };
             let finding = finding
-                .says(format!("{}{tier} states no load shedding; without it, overload slows every request", s.id))
+                .says(phrase!("{}{tier} states no load shedding; without it, overload slows every request", s.id))
                 .fields(["tier"]);
             if w.stated().shed().contains_key(s.id) {
                 return finding.advise("choose a kind of load shedding, such as priority from 90% utilisation");

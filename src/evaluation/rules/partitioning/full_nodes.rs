@@ -15,23 +15,25 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 return finding.advise(format!("give each node more {medium}, or delete old data"));
             };
             let disk = row.measure.show(row.measure.at_least(need / super::FULL));
-            let finding =
-                match d.partitioning().stated().nodes().filter(|_| d.partitioning().stated().shards().is_none()) {
-                    Some(nodes) => {
-                        let needed = (need * nodes as f64 / (super::FULL * has)).ceil() as u64;
-                        finding.fields(["partitioning.nodes"]).set(
-                            3,
-                            format!("use {needed} nodes"),
-                            "partitioning.nodes",
-                            whole(needed),
-                        )
-                    }
-                    None => finding.fix(
+            let finding = match d
+                .partitioning()
+                .stated()
+                .nodes()
+                .filter(|_| d.partitioning().stated().shards().is_none())
+            {
+                Some(nodes) => {
+                    let needed = (need * nodes as f64 / (super::FULL * has)).ceil() as u64;
+                    finding.fields(["partitioning.nodes"]).set(
                         3,
-                        format!("give each node {disk} of {medium}; it is then {:.0}% full", 100.0 * super::FULL),
-                        vec![Edit::set(row.field.to_string(), disk)],
-                    ),
-                };
+                        format!("use {needed} nodes"),
+                        "partitioning.nodes",
+                        whole(needed),
+                    )
+                }
+                None => finding
+                    .fix(3, format!("give each node {disk} of {medium}"), vec![Edit::set(row.field.to_string(), disk)])
+                    .at_price(format!("it is then {:.0}% full", 100.0 * super::FULL)),
+            };
             finding.advise("move old data to cheaper storage")
         });
     }

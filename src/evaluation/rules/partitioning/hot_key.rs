@@ -36,11 +36,11 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                     Amount::PerSecond(peak),
                     Amount::PerSecond(cap)
                 ));
-            let fixes = hot.fixes(&d, |h| h.key_too_hot() || h.full());
-            if fixes.is_empty() {
+            let finding = hot.with_fixes(finding, &d, |h| h.key_too_hot() || h.full());
+            if finding.fixes.is_empty() {
                 return finding.advise("split the key for writes and cache it for reads");
             }
-            fixes.into_iter().fold(finding, |finding, (weight, words, edits)| finding.fix(weight, words, edits))
+            finding
         });
     }
 }

@@ -48,11 +48,11 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 field,
                 "partitioning.shards",
             ]);
-            let fixes = hot.fixes(&d, Hottest::full);
-            if fixes.is_empty() {
+            let finding = hot.with_fixes(finding, &d, Hottest::full);
+            if finding.fixes.is_empty() {
                 return finding.advise("salt writes, and cache or coalesce reads");
             }
-            fixes.into_iter().fold(finding, |finding, (weight, words, edits)| finding.fix(weight, words, edits))
+            finding
         });
     }
 }

@@ -107,9 +107,8 @@ impl Hottest {
         reads.key > self.cap_r || writes.key > self.cap_w
     }
 
-    /// The changes after which the load is not `bad` any more: weight, words and edits of each.
-    pub fn fixes(&self, d: &DatasetView<'_>, bad: impl Fn(&Self) -> bool) -> Vec<(u8, String, Vec<Edit>)> {
-        let mut fixes = Vec::new();
+    /// Adds the fixes after which the load is not `bad` any more.
+    pub fn with_fixes(&self, mut finding: Finding, d: &DatasetView<'_>, bad: impl Fn(&Self) -> bool) -> Finding {
         let fewest = |with: &dyn Fn(u64) -> Self, most: u64| {
             // The number has to suffice but need not be the smallest: double it, then search the last step.
             let mut n = 2;
@@ -125,23 +124,24 @@ impl Hottest {
                 q.topic().is_some_and(|topic| topic.id == d.id) && q.ordering().value != Some(QueueOrdering::None)
             };
             let price =
-                if d.system().queues().any(is_ordered) { "; this gives up the order of its messages" } else { "" };
-            fixes.push((2, format!("split the hottest key into {n} salted keys{price}"), edits));
+                if d.system().queues().any(is_ordered) { "this gives up the order of its messages" } else { "" };
+            finding = finding.fix(2, format!("split the hottest key into {n} salted keys"), edits).at_price(price);
         }
         for (handled, words) in [
             (HotKey::RequestCoalesce, "coalesce concurrent reads of the same key"),
             (HotKey::LocalAggregate, "aggregate in the writers, and write only the sum"),
         ] {
             if !bad(&Self { handled, ..*self }) {
-                fixes.push((2, words.to_owned(), vec![set(&d.at, "partitioning.hot_key", handled.word())]));
+                finding = finding.fix(2, words, vec![set(&d.at, "partitioning.hot_key", handled.word())]);
             }
         }
         let split = |n: u64| Self { shards: self.shards.saturating_mul(n), ..*self };
         if let Some(n) = fewest(&split, 64) {
             let shards = self.shards.saturating_mul(n);
-            fixes.push((3, format!("use {shards} shards"), vec![set(&d.at, "partitioning.shards", whole(shards))]));
+            finding =
+                finding.fix(3, format!("use {shards} shards"), vec![set(&d.at, "partitioning.shards", whole(shards))]);
         }
-        fixes
+        finding
     }
 }
 

@@ -30,7 +30,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
             None => "adding a node moves almost all of its data".to_owned(),
         };
         finding
-            .says(format!("{} grows by {growth}, and {change}", d.id))
+            .says(phrase!("{} grows by {growth}, and {change}", d.id))
             .fields(["partitioning.scheme"])
             .set(2, "use many fixed shards and a shard directory", "partitioning.scheme", "directory")
             .set(2, "use consistent hashing", "partitioning.scheme", "consistent_hash")

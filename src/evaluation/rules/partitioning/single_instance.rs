@@ -49,17 +49,17 @@ fn report(rule: &'static Rule, x: &WorkloadView<'_>, s: &ServiceView<'_>, share:
     let Some(loss) = loss(s, &mut t) else { return };
     out.report_at(loss.severity(), rule, &[&s.at], t, |finding| {
         let who = if share < 1.0 {
-            format!("{}% of the requests of {} need", show_short(share * 100.0), x.id)
+            phrase!("{}% of the requests of {} need", show_short(share * 100.0), x.id)
         } else {
-            format!("every request of {} needs", x.id)
+            phrase!("every request of {} needs", x.id)
         };
         let effect = if loss.tolerated { "but its loss must be tolerated" } else { "so one lost machine is an outage" };
-        let finding = finding.says(format!("{who} the only instance of {}, {effect}", s.id)).fields(["replicas"]);
+        let finding = finding.says(phrase!("{who} the only instance of {}, {effect}", s.id)).fields(["replicas"]);
         let finding = if *s.stated().exclusive_volume() == Some(true) {
             finding.advise("move its data off the volume that only one machine can mount, then run 2 instances")
         } else {
             finding.fix(3, "run 2 instances, in different zones", vec![set(&s.at, "replicas", 2)])
         };
-        loss.accepted(s.system(), finding, format!("accept that requests fail while {} is replaced", s.id))
+        loss.accepted(s.system(), finding, phrase!("accept that requests fail while {} is replaced", s.id))
     });
 }

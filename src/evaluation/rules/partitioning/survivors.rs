@@ -160,7 +160,7 @@ fn check_service(
             || w.calls_to(s.id).all(|c| !c.is_awaited() || c.is_optional()));
     out.report_at(if consumer { Severity::Warn } else { worst.severity() }, rule, &[&s.at], t, |finding| {
         if worst.of == 1 && worst.unit == Unit::Instance {
-            let finding = finding.says(format!("{} has one instance, but its loss must be tolerated", s.id));
+            let finding = finding.says(phrase!("{} has one instance, but its loss must be tolerated", s.id));
             return finding
                 .fields(["replicas"])
                 .because(worst.at.field("stance"))
@@ -168,10 +168,15 @@ fn check_service(
         }
         // Partitions seldom divide evenly among the instances.
         let mean = if s.most_readers().is_some() && worst.after.is_finite() { "on average, " } else { "" };
-        let mut finding = finding.about(format!("{mean}{}", worst.describe(now))).fields(["util_peak"]);
+        let mut text = format!("{mean}{}", worst.describe(now));
+        // The goals of those failures cite this finding too.
+        for other in found.iter().filter(|other| other.unit != worst.unit && other.severity() == Severity::Error) {
+            text += &format!(". Also, {mean}{}", other.describe(now));
+        }
+        let mut finding = finding.about(text).fields(["util_peak"]);
         if worst.after.is_finite() {
             let most = show_short(MAX_AFTER_FAILURE * now / worst.after * 100.0);
-            finding = finding.condition(format!("{} runs above {most}% at the peak", s.id));
+            finding = finding.condition(phrase!("{} runs above {most}% at the peak", s.id));
         }
         // Highest utilisation at the peak that leaves enough capacity after each loss.
         let most = found
@@ -207,9 +212,9 @@ fn check_service(
             let bound = if mean.is_empty() { "at most" } else { "a mean of" };
             let words = format!("{step}, for {bound} {}% utilisation at the peak", show_short(then * 100.0));
             finding = match s.partitions_for(growth) {
-                Some(needed) => {
-                    finding.advise(format!("use {needed} partitions and {words}; one key still has one instance"))
-                }
+                Some(needed) => finding
+                    .advise(format!("use {needed} partitions and {words}"))
+                    .at_price("one key still has one instance"),
                 None => finding.fix(3, words, edits),
             }
             .fields(["replicas"]);
@@ -217,7 +222,7 @@ fn check_service(
         finding = finding.because(worst.at.field("stance"));
         if !worst.after.is_finite() {
             let place = if worst.unit == Unit::Region { "another region" } else { "more zones" };
-            return finding.advise(format!("run instances of {} in {place}", s.id));
+            return finding.advise(phrase!("run instances of {} in {place}", s.id));
         }
         // A consumer that sheds would drop messages which their queue can hold.
         let consumes = w.queues().any(|q| !q.is_awaited() && q.worker().is_some_and(|own| own.id == s.id));
@@ -238,15 +243,17 @@ fn check_service(
         // Shedding is the smaller change only against an overload in which most requests are still served.
         let shed = 1.0 - 0.9 / worst.after;
         let price = if shed > 0.0 {
-            format!("; up to {} of the requests are then rejected", whole_percent(shed))
+            format!("up to {} of the requests are then rejected", whole_percent(shed))
         } else {
             String::new()
         };
-        finding.fix(
-            if shed > 1.0 / 3.0 || worst.after <= 1.0 { 4 } else { 1 },
-            format!("shed the lowest priority from 90% utilisation{words}{price}"),
-            edits,
-        )
+        finding
+            .fix(
+                if shed > 1.0 / 3.0 || worst.after <= 1.0 { 4 } else { 1 },
+                format!("shed the lowest priority from 90% utilisation{words}"),
+                edits,
+            )
+            .at_price(price)
     });
     true
 }

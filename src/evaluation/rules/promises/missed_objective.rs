@@ -15,11 +15,12 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         if out.has_reported(rule, &[PromiseKind::Objective], grade, &|at| *at == slo.at) {
             continue;
         }
+        let cause = judged.cause_in_words();
         let value = judged.gives.map_or_else(String::new, |given| format!("{}: ", given.words(false)));
         out.report(rule, &[&slo.at], judged.trace, |finding| {
             let within = slo.stated().threshold().map_or_else(String::new, |limit| format!(" within {limit}"));
             finding
-                .about(format!("the objective is {objective}{within}, but the design gives {value}{}", judged.cause))
+                .about(phrase!("the objective is {objective}{within}, but the design gives {value}{}", cause))
                 .fields(["objective"])
                 .condition("the defaults that it is calculated with are true")
                 .advise("improve the part that is named, or lower the objective")

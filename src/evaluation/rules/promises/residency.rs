@@ -16,9 +16,12 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     t.note(d.at.field("residency"), Origin::Stated, Shown::Text(format!("not {}", region_of(outside)).into()));
     out.report(rule, &[&d.at], t, |finding| {
         let finding = finding
-            .about(format!("a replica is in {outside}, but the data may not be stored in {}", region_of(outside)))
+            .about(phrase!(
+                "a replica is in {outside}, but the data may not be stored in {}",
+                Named(region_of(outside))
+            ))
             .fields(["replication.placement", "residency"])
-            .condition(format!("a replica is in {}", region_of(outside)));
+            .condition(phrase!("a replica is in {}", Named(region_of(outside))));
         let regions = crate::evaluation::rules::quorum::place::regions(w);
         let inside: Vec<Vec<String>> =
             regions.into_iter().filter(|zones| zones.first().is_some_and(|z| allowed(z))).collect_vec();

@@ -12,14 +12,23 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for failure in w.failures() {
         harms.extend(tolerance(&failure).iter().flat_map(|found| &found.harms).map(|harm| (failure.clone(), harm)));
     }
-    // One finding for each part: that of its most certain harm.
-    harms.order_by_key(|(_, harm)| (!harm.trace.is_proven(), !harm.is_outage));
+    // One finding for each part: that of its most certain harm, in the smallest failure that does it.
+    harms.order_by_key(|(failure, harm)| {
+        (!harm.trace.is_proven(), !harm.is_outage, failure.stated().mode().map(PromiseKind::of_failure))
+    });
     let mut reported = foldhash::HashSet::default();
-    for (failure, harm) in harms {
+    for first @ (failure, harm) in &harms {
         let Some(kind) = failure.stated().mode().map(PromiseKind::of_failure) else { continue };
         let grade = if harm.trace.is_proven() { Grade::Warning } else { Grade::Open };
         // A part that one lost machine stops does not survive a larger loss either, and one that is overloaded, none.
-        let causes = [kind, PromiseKind::MachineLoss, PromiseKind::Load];
+        let mut causes = vec![kind, PromiseKind::Load];
+        let is_milder = |(other, own): &(FailureView<'_>, &Harm)| {
+            let is_of_machine = other.stated().mode().map(PromiseKind::of_failure) == Some(PromiseKind::MachineLoss);
+            is_of_machine && own.at == harm.at && own.lacks > harm.lacks
+        };
+        if !harms.iter().any(is_milder) {
+            causes.push(PromiseKind::MachineLoss);
+        }
         if out.has_reported(rule, &causes, grade, &|at| *at == harm.at) || !reported.insert(harm.at) {
             continue;
         }
@@ -33,7 +42,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             } else {
                 "tolerated"
             };
-            let finding = finding.says(format!("{}, but {mode} must be {stance}", harm.text));
+            let finding = finding.says(phrase!("{}, but {mode} must be {stance}{}", harm.text, further(first, &harms)));
             let finding = finding.because(harm.field).because(failure.at.field("stance"));
             let finding = match harm.field.field {
                 "placement" | "replication.placement" => placed(finding, w, harm, kind),
@@ -50,6 +59,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 }
                 "timeout" | "" => finding.advise("let each call give up before its caller does"),
                 "traffic_steering.ttl" => finding.advise("shorten the TTL, or steer with anycast or a load balancer"),
+                "replication.failover.arbiter" => finding
+                    .advise("let the leader go on while it reaches all its replicas (`failsafe_mode` in Patroni)"),
                 "detect" => finding.advise("check the health of instances more often"),
                 field if field.starts_with("node_capacity") => {
                     finding.advise("use larger nodes, or spread that load over more of them")
@@ -69,6 +80,21 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     }
 }
 
+/// The proven harms to the same part that have another cause or need only a smaller failure, as further sentences.
+fn further(first: &(FailureView<'_>, &Harm), all: &[(FailureView<'_>, &Harm)]) -> Phrase {
+    let size = |failure: &FailureView<'_>| failure.stated().mode().map(PromiseKind::of_failure);
+    let mut told = vec![(first.1.lacks, size(&first.0))];
+    let mut text = Phrase::new();
+    for (failure, harm) in all {
+        let is_told = told.iter().any(|(lacks, told)| *lacks == harm.lacks && *told <= size(failure));
+        if harm.at == first.1.at && harm.trace.is_proven() && !is_told {
+            told.push((harm.lacks, size(failure)));
+            text += &phrase!(". Also, {}", harm.text);
+        }
+    }
+    text
+}
+
 /// Adds the fix that spreads a part over the zones or regions of the brief.
 fn placed(finding: Finding, w: &System<'_>, harm: &Harm, kind: PromiseKind) -> Finding {
     let regions = crate::evaluation::rules::quorum::place::regions(w);
@@ -83,7 +109,7 @@ fn placed(finding: Finding, w: &System<'_>, harm: &Harm, kind: PromiseKind) -> F
     if places.len() < 2 || n < 2 {
         return finding.advise(format!("run it in several {name}"));
     }
-    let words = format!("place it in several {name}: {}", zones.join(", "));
+    let words = phrase!("place it in several {name}: {}", zones.iter().map(Named).joined(", "));
     finding.set(3, words, harm.field.field, Value::Array(zones.into_iter().map(Value::from).collect_vec()))
 }
 

@@ -53,6 +53,6 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
                 finding.set(1, format!("use an election quorum of {need}"), "replication.election_quorum", whole(need));
         }
         let both = if scheme == Scheme::ConsensusBft { honest } else { majority(n) };
-        finding.fix(1, format!("remove both settings; the default is {both} of {n}"), majorities(d))
+        finding.fix(1, "remove both settings", majorities(d)).at_price(phrase!("the default is {both} of {n}"))
     });
 }

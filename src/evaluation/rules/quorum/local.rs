@@ -29,7 +29,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let Some(&clients) = roaming.first() else { continue };
         let claim = t.take(first.claimed()).unwrap_or(Consistency::Session(Vec::new()));
         out.report(rule, &[&d.at], t, |mut finding| {
-            let text = format!(
+            let text = phrase!(
                 "{} claims {}, but a write waits for {} in one region, and a read in another asks none of them",
                 named(first),
                 claim.as_noun(),
@@ -37,8 +37,9 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             );
             if is_of_session {
                 let pinned = d.workloads().map(|x| set(&x.at, "pinned", true)).collect_vec();
-                let words = "pin each user to one region; they can then miss a write only when they are rerouted";
-                finding = finding.fix(1, words, pinned);
+                finding = finding
+                    .fix(1, "pin each user to one region", pinned)
+                    .at_price("they can then miss a write only when they are rerouted");
             }
             let m = majority(r.n().value.unwrap_or(3));
             let global = vec![
@@ -51,11 +52,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 .fields(["replication.quorum_scope"])
                 .because(first.at.field("consistency"))
                 .because(clients)
-                .fix(
-                    1,
-                    format!("use global quorums of {m} for reads and writes; writes then wait for other regions"),
-                    global,
-                )
+                .fix(1, format!("use global quorums of {m} for reads and writes"), global)
+                .at_price("writes then wait for other regions")
                 .fix(
                     2,
                     "claim eventual consistency",

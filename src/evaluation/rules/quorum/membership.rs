@@ -18,18 +18,18 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     }
     let linear = d.operations().find(|o| o.claimed().value.as_ref().is_some_and(Consistency::linearizable));
     let (claim, at) = if let Some(o) = linear {
-        let claim = t.take(o.claimed()).map_or_else(String::new, |c| c.in_prose());
-        (format!("{} claims {claim}", named(&o)), o.at.field("consistency"))
+        let claim = t.take(o.claimed()).map_or_else(Phrase::new, |c| c.in_prose().into());
+        (phrase!("{} claims {claim}", named(&o)), o.at.field("consistency"))
     } else if let Some(Or::A(rpo)) = t.take(d.promised_rpo())
         && rpo.get() <= 0.0
     {
-        (format!("{}: the RPO is 0", d.id), d.at.field("rpo"))
+        (phrase!("{}: the RPO is 0", d.id), d.at.field("rpo"))
     } else {
         return;
     };
     out.report(rule, &[&d.at], t, |finding| {
         finding
-            .says(format!("{claim}, but {how}, so two separate majorities can accept writes"))
+            .says(phrase!("{claim}, but {how}, so two separate majorities can accept writes"))
             .fields(["replication.reconfig"])
             .because(at)
             .set(1, "change one member at a time, agreed by the old majority", "replication.reconfig", "single_server")

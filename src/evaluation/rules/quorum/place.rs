@@ -89,18 +89,18 @@ pub(super) fn judge(
         out.report_at(loss.severity(), rule, &[&d.at], t, |finding| {
             let kind = if mode == FailureMode::RegionLoss { "region" } else { "zone" };
             let start = if known {
-                format!("{}: {} has", d.id, lost.place)
+                phrase!("{} has", Named(&lost.place))
             } else {
                 let among = places.iter().filter(|zones| !zones.is_empty()).count();
-                format!("{}: with {}, one of them has at least", d.id, text::count(among, kind))
+                phrase!("with {}, one of them has at least", text::count(among, kind))
             };
             let finding = finding
-                .says(format!("{start} {}", describe_shortfall(&quorums, &lost)))
+                .about(phrase!("{start} {}", describe_shortfall(&quorums, &lost)))
                 .fields(["replication.placement"]);
             loss.accepted(
                 w,
                 with_placement_fix(finding, &d, &quorums, kind, places),
-                format!("accept that {} stops when a {kind} is lost", d.id),
+                phrase!("accept that {} stops when a {kind} is lost", d.id),
             )
         });
     }
@@ -114,7 +114,10 @@ fn describe_shortfall(quorums: &Quorums, lost: &LostQuorum<'_>) -> String {
             let with_data = if *of < quorums.count { " with data" } else { "" };
             let left = of.saturating_sub(there);
             let remain = text::agree(left, "remains", "remain");
-            format!("{there} of {of} replicas{with_data}; without it, {left} {remain}, but {least} are needed")
+            format!(
+                "{there} of {of} replicas{with_data}; without it, {left} {remain}, but {least} {} needed",
+                text::agree(*least, "is", "are")
+            )
         }
         Need::Each(regions) => {
             let there = |of: &[usize]| of.iter().filter(|i| lost.replicas.contains(i)).count() as u64;

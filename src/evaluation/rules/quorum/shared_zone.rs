@@ -55,7 +55,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 None if most == 0 => finding.advise("add replicas in other zones"),
                 None => finding.advise(format!("use {} zones, with at most {most} in each", n.div_ceil(most))),
             };
-            loss.accepted(w, finding, format!("accept that {} stops when {zone} is lost", d.id))
+            loss.accepted(w, finding, phrase!("accept that {} stops when {zone} is lost", d.id))
         });
     }
 }

@@ -23,7 +23,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 continue;
             }
             out.report(rule, &[&o.at], t, |finding| {
-                let text = format!(
+                let text = phrase!(
                     "{} claims {}, but reads can miss writes that are on fallback nodes",
                     named(&o),
                     claim.as_noun()
@@ -32,11 +32,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                     .says(text)
                     .because(r.at.field("replication.sloppy_quorum"))
                     .fields(["consistency"])
-                    .fix(
-                        1,
-                        "disable the sloppy quorum; keep hinted handoff for repair",
-                        vec![set(&r.at, "replication.sloppy_quorum", false)],
-                    )
+                    .fix(1, "disable the sloppy quorum", vec![set(&r.at, "replication.sloppy_quorum", false)])
+                    .at_price("keep hinted handoff for repair")
                     .set(2, "claim eventual consistency", "consistency", "eventual")
             });
         }

@@ -21,15 +21,15 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
             Purpose::Read => ("a read", "no read is answered"),
             Purpose::Election => ("an election", "no leader is elected"),
         };
-        let of = worst.setting.at.sub.map_or_else(String::new, |operation| format!(" of {operation}"));
-        let setting = format!("the {}{of} is {}", name(worst), worst.setting.value.unwrap_or(0));
+        let of = worst.setting.at.sub.map_or_else(Phrase::new, |operation| phrase!(" of {operation}"));
+        let setting = phrase!("the {}{of} is {}", name(worst), worst.setting.value.unwrap_or(0));
         let witnessed = worst.replicas.at.field == "replication.voters" && d.replication().n().value > Some(replicas);
         let with_data = if witnessed { " with data" } else { "" };
         let exist = format!("there {} only {replicas}{with_data}", agree(replicas, "is", "are"));
         let text = if worst.fails {
-            format!("{setting}, so {what} needs {} replicas, but {exist}; {effect}", worst.needed)
+            phrase!("{setting}, so {what} needs {} replicas, but {exist}; {effect}", worst.needed)
         } else {
-            format!("{setting} and asks for {} replicas, but {exist}; the setting protects nothing", worst.needed)
+            phrase!("{setting} and asks for {} replicas, but {exist}; the setting protects nothing", worst.needed)
         };
         let finding = all.iter().fold(finding.about(text), |finding, u| finding.because(u.setting.at));
         let finding =

@@ -39,7 +39,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 keyed.push(set(&c.at, "idempotency.store", store));
             }
             finding
-                .says(format!(
+                .says(phrase!(
                     "{} can apply {what} up to {attempts} times: it retries on {} without an idempotency key",
                     c.id,
                     risky.join(" and ")

@@ -25,7 +25,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let finding = calls.iter().fold(finding.says(text), |finding, c| finding.because(c.at.field("to")));
         let namesake = calls.iter().find_map(|c| w.dataset(c.callee()?.id));
         let finding = match namesake {
-            Some(d) => finding.advise(format!("if the dataset is meant, write to = \"dataset.{}\"", d.id)),
+            Some(d) => finding.advise(phrase!("if the dataset is meant, write to = \"dataset.{}\"", d.id)),
             None => finding,
         };
         finding.advise("remove one of the calls, or split the service that is called back")

@@ -23,7 +23,7 @@ struct Layer {
     factor: u64,
     /// Turns its retries off; nothing for the deliveries of a queue, without which one crash would lose a message.
     off: Option<Edit>,
-    name: String,
+    name: Phrase,
     /// Whether its attempts are stated, or those of a named product.
     stated: bool,
 }
@@ -37,7 +37,7 @@ fn layers(w: &System<'_>, c: &CallView<'_>, t: &mut Provenance) -> Vec<Layer> {
         found.push(Layer {
             factor: attempts.into(),
             off: Some(set(&c.at, "attempts", 1)),
-            name: c.id.to_string(),
+            name: Phrase::of(c.id),
             at,
             stated: c.attempts().stated(),
         });
@@ -46,7 +46,7 @@ fn layers(w: &System<'_>, c: &CallView<'_>, t: &mut Provenance) -> Vec<Layer> {
         && let Some(extra) = t.take(c.hedge_max())
     {
         let off = Edit::unset(c.at.field("hedge").to_string());
-        let name = format!("the hedging of {}", c.id);
+        let name = phrase!("the hedging of {}", c.id);
         found.push(Layer { factor: 1 + extra, off: Some(off), name, at: c.at.field("hedge.max"), stated: true });
     }
     for (product, attempts) in c.repeating_behind() {
@@ -59,7 +59,7 @@ fn layers(w: &System<'_>, c: &CallView<'_>, t: &mut Provenance) -> Vec<Layer> {
             .map(|p| Value::from(p.word()))
             .collect_vec();
         let off = Edit::set(c.at.field("via").to_string(), Value::Array(left));
-        let name = format!("{} on {}", product.title, c.id);
+        let name = phrase!("{} on {}", product.title, c.id);
         found.push(Layer { factor: attempts.into(), off: Some(off), name, at: c.at.field("via"), stated: true });
     }
     // Only a stated number of deliveries counts; otherwise every queue would be a layer.
@@ -69,7 +69,7 @@ fn layers(w: &System<'_>, c: &CallView<'_>, t: &mut Provenance) -> Vec<Layer> {
     {
         t.take(q.max_receives());
         let at = q.at.field("max_receives");
-        found.push(Layer { factor: receives, off: None, name: q.id.to_string(), at, stated: true });
+        found.push(Layer { factor: receives, off: None, name: Phrase::of(q.id), at, stated: true });
     }
     found
 }
@@ -166,29 +166,29 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let severity = simulated.severity(severity, factor > 3.0).max(severity.min(Severity::Warn));
         out.report_at(severity, rule, &at, t, |finding| {
             let finding = finding.condition("more than one of these calls retries");
-            let factors: Vec<String> = found.iter().map(|l| l.factor.to_string()).collect_vec();
-            let mut text = format!(
+            let factors = found.iter().map(|l| l.factor).collect_vec();
+            let mut text = phrase!(
                 "{}: one request can cause up to {product:.0} calls ({})",
                 w.graph.path_text(calls),
-                factors.join(" x ")
+                factors.joined(" x ")
             );
             let views = calls.iter().filter_map(|call| w.call_at(*call));
             let fan: f64 = views.filter_map(|c| *c.stated().per_request()).filter(|n| *n > 1.0).product();
             if fan > 1.0 {
-                text = format!("{text}, multiplied by a fan-out of {}", show_short(fan));
+                text = phrase!("{text}, multiplied by a fan-out of {}", show_short(fan));
             }
             let load = calls.last().and_then(|call| stated_load(&w.call_at(*call)?));
             if let Some(load) = load.filter(|_| factor >= at_once && at_once == product) {
-                text = format!("{text}, which turns {} into {}", per_s(load), per_s(load * at_once));
+                text = phrase!("{text}, which turns {} into {}", per_s(load), per_s(load * at_once));
             }
             let is_for_conflicts =
                 |c: &CallView<'_>| c.retries() && c.stated().retry_on().as_deref() == Some(&[RetryOn::Conflict]);
             if let Some(c) = calls.iter().filter_map(|call| w.call_at(*call)).find(is_for_conflicts) {
-                text = format!("{text}, if each attempt of {} ends in a conflict", c.id);
+                text = phrase!("{text}, if each attempt of {} ends in a conflict", c.id);
             }
             match callee {
-                Some(callee) if factor > 3.0 => text = format!("{text}; {}", simulated.clause(callee.id, factor, peak)),
-                _ if factor < at_once => text = format!("{text}; only retry budgets keep it at {}", show_short(factor)),
+                Some(callee) if factor > 3.0 => text = phrase!("{text}; {}", simulated.clause(callee.id, factor, peak)),
+                _ if factor < at_once => text = phrase!("{text}; only retry budgets keep it at {}", show_short(factor)),
                 _ => {}
             }
             let only = |keep: usize| -> Option<Vec<Edit>> {
@@ -197,19 +197,21 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             let last = found.len() - 1;
             let mut finding = found.iter().fold(finding.says(text), |finding, layer| finding.because(layer.at));
             // Clients that have just started ignore a budget, so it is no repair for a callee that they can overload.
-            finding.fixes.extend(with_budgets(w, &found, load).filter(|_| peak.is_none()));
+            if peak.is_none() {
+                finding = with_budgets(finding, w, &found, load);
+            }
             // The layer closest to the failure knows best whether a retry helps; the edge knows how long the user
             // waits.
             let first = if w.queue(&found[0].name).is_some() { "by redelivery" } else { "at the edge" };
             for (keep, place) in [(last, "closest to the failing service"), (0, first)] {
                 let (Some(mut edits), kept) = (only(keep), found[keep]) else { continue };
-                let mut text = format!("retry only at {}, {place}", kept.name);
+                let mut text = phrase!("retry only at {}, {place}", kept.name);
                 // One layer is still too many for a callee without room for its attempts.
                 let overloads = peak.is_some_and(|peak| peak * kept.factor as f64 >= 1.0)
                     && !matches!(simulated, storm::Simulated::Recovers(_));
                 if let Some(call) = unbudgeted_call(w, kept).filter(|_| overloads) {
                     let (budget, more) = budget_for(&call, simulated);
-                    text += &format!(", with {budget}");
+                    text += &phrase!(", with {budget}");
                     edits.extend(more);
                 }
                 finding = finding.fix(0, text, edits);
@@ -218,7 +220,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 return finding;
             };
             match only(queue) {
-                Some(edits) => finding.fix(0, format!("let only {} deliver again", found[queue].name), edits),
+                Some(edits) => finding.fix(0, phrase!("let only {} deliver again", found[queue].name), edits),
                 None => finding,
             }
         });
@@ -244,18 +246,17 @@ const BUDGET: f64 = 0.1;
 
 /// The fix that gives each layer a retry budget, where the brief states that they have none. It comes first, because it
 /// keeps the retries that hide the loss of an instance.
-fn with_budgets(w: &System<'_>, layers: &[&Layer], load: Option<f64>) -> Option<Fix> {
-    let calls: Vec<CallView<'_>> = layers.iter().map(|layer| unbudgeted_call(w, layer)).collect::<Option<_>>()?;
-    let limited = load.map(|load| per_s(load * (1.0 + BUDGET).powi(calls.len() as i32)));
-    let effect = limited.map_or_else(String::new, |rate| format!("; that limits the load to {rate}"));
-    let whose = if calls.len() == 2 { "both calls" } else { "each of these calls" };
-    let budget =
-        |c: &CallView<'_>| [set(&c.at, "retry_budget.kind", "ratio"), set(&c.at, "retry_budget.fraction", BUDGET)];
-    let fix = Fix {
-        text: format!("set a retry budget of 10% on {whose}{effect}"),
-        edits: calls.iter().flat_map(budget).collect_vec(),
-        weight: 0,
-        touches: crate::evaluation::rules::Touches::Design,
-    };
-    calls.iter().all(|c| c.retry_budget_kind().origin == Origin::Stated).then_some(fix)
+fn with_budgets(finding: Finding, w: &System<'_>, layers: &[&Layer], load: Option<f64>) -> Finding {
+    let mut edits = Vec::new();
+    for layer in layers {
+        let Some(call) = unbudgeted_call(w, layer) else { return finding };
+        if call.retry_budget_kind().origin != Origin::Stated {
+            return finding;
+        }
+        edits.extend([set(&call.at, "retry_budget.kind", "ratio"), set(&call.at, "retry_budget.fraction", BUDGET)]);
+    }
+    let whose = if layers.len() == 2 { "both calls" } else { "each of these calls" };
+    let finding = finding.fix(0, format!("set a retry budget of 10% on {whose}"), edits);
+    let Some(load) = load else { return finding };
+    finding.at_price(format!("that limits the load to {}", per_s(load * (1.0 + BUDGET).powi(layers.len() as i32))))
 }

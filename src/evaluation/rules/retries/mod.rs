@@ -40,7 +40,7 @@ pub(super) fn harmful(operations: Vec<OperationView<'_>>) -> Vec<OperationView<'
 }
 
 /// The writes that a repeated call would apply twice, in words; None if there are none. Notes the inputs.
-pub(super) fn repeated(c: &CallView<'_>, t: &mut Provenance) -> Option<String> {
+pub(super) fn repeated(c: &CallView<'_>, t: &mut Provenance) -> Option<Phrase> {
     if t.take(c.idempotency_mode()) != Some(IdempotencyMode::None) {
         return None;
     }
@@ -54,8 +54,8 @@ pub(super) fn repeated(c: &CallView<'_>, t: &mut Provenance) -> Option<String> {
     };
     let all = c.carried();
     if all.is_empty() {
-        t.set_threshold("the call changes data, and is repeated after its callee has received it".to_owned());
-        return Some("its writes".to_owned());
+        t.set_threshold("the call changes data, and is repeated after its callee has received it".into());
+        return Some("its writes".into());
     }
     let mut harmed = harmful(all);
     if !harmed.iter().all(|o| is_passed_on_safely(c, o)) {
@@ -73,12 +73,12 @@ fn is_passed_on_safely(c: &CallView<'_>, o: &OperationView<'_>) -> bool {
 }
 
 /// At most three names.
-fn list(operations: &[OperationView<'_>]) -> String {
-    let mut names: Vec<String> = operations.iter().take(3).map(named).collect_vec();
+fn list(operations: &[OperationView<'_>]) -> Phrase {
+    let mut names: Vec<Phrase> = operations.iter().take(3).map(named).collect_vec();
     if operations.len() > 3 {
-        names.push(format!("{} more", operations.len() - 3));
+        names.push(phrase!("{} more", operations.len() - 3));
     }
-    names.join(", ")
+    names.joined(", ")
 }
 
 /// The dataset that can store the idempotency keys of a call: the one that the call writes to.

@@ -52,13 +52,13 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             let why =
                 why.map(|all| format!(": its minimum rate allows {}/s for all clients together", show_short(all)));
             let result = match simulated {
-                Simulated::Unknown => String::new(),
-                _ if reached < 1.0 && simulated != Simulated::NearTheLimit => String::new(),
-                Simulated::StaysOverloaded => format!(". {} does not recover from an outage", callee.id),
-                _ => format!("; {}", simulated.clause(callee.id, reached / peak, Some(peak))),
+                Simulated::Unknown => Phrase::new(),
+                _ if reached < 1.0 && simulated != Simulated::NearTheLimit => Phrase::new(),
+                Simulated::StaysOverloaded => phrase!(". {} does not recover from an outage", callee.id),
+                _ => phrase!("; {}", simulated.clause(callee.id, reached / peak, Some(peak))),
             };
             let mut finding = finding
-                .about(format!(
+                .about(phrase!(
                     "retries can raise the utilisation of {} from {} to {}, even within their budget{}{result}",
                     callee.id,
                     percent(peak),
@@ -67,7 +67,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 ))
                 .fields(["retry_budget.fraction"])
                 .because(callee.at.field("util_peak"))
-                .condition(format!("{} runs above {} at the peak", callee.id, percent(FULL / factor)));
+                .condition(phrase!("{} runs above {} at the peak", callee.id, percent(FULL / factor)));
             if let Some(least) = least {
                 finding = finding.set(
                     0,
@@ -83,7 +83,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             if is_stuck {
                 finding = finding.set(0, "make one attempt", "attempts", 1);
             }
-            finding.advise(format!("add capacity to {}, or shed load before retries arrive", callee.id))
+            finding.advise(phrase!("add capacity to {}, or shed load before retries arrive", callee.id))
         });
     }
 }

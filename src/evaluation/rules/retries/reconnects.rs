@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::evaluation::numbers::sizing::{Row, sizing};
 use crate::evaluation::rules::prelude::*;
 
 rule!("RTY-11" "fleet-returns-at-once" Error Justified Overload, "many clients reconnect at the same time", topic Retries);
@@ -15,6 +16,66 @@ fn guards(w: &System<'_>) -> BTreeMap<String, StampedeGuard> {
         }
     }
     found
+}
+
+/// A part that each new connection loads too.
+struct Behind<'a> {
+    /// The connections a second that it can take beside its peak.
+    spare: f64,
+    row: &'a Row,
+}
+
+fn tightest_behind<'a>(w: &'a System<'_>, callee: &ServiceView<'_>) -> Option<Behind<'a>> {
+    let network = w.network();
+    let (first, peak) = (network.part(&callee.at)?, served::demand(w, &served::World::default()));
+    let mut calls = vec![0.0; network.parts.len()];
+    calls[first] = 1.0;
+    for number in network.order.iter().flat_map(|from| network.leaving(*from)) {
+        let edge = network.edges[number];
+        // A queue holds a wave back.
+        if network.parts[edge.from].kind != "queue" && peak.parts[edge.from].admitted > 0.0 {
+            calls[edge.to] += calls[edge.from] * peak.edges[number].0 / peak.parts[edge.from].admitted;
+        }
+    }
+    let mut all = Vec::new();
+    for (part, each) in calls.into_iter().enumerate().filter(|(part, each)| *part != first && *each > 0.0) {
+        if let Some((used, row)) = sizing(w).fullest(&network.parts[part]).filter(|(used, _)| *used < 1.0) {
+            all.push(Behind { spare: peak.parts[part].admitted * (1.0 / used - 1.0) / each, row });
+        }
+    }
+    all.into_iter().min_by(|a, b| a.spare.total_cmp(&b.spare))
+}
+
+fn report_behind(
+    rule: &'static Rule,
+    c: &CallView<'_>,
+    (clients, spread): (f64, f64),
+    behind: &Behind<'_>,
+    mut t: Provenance,
+    out: &mut Out<'_>,
+) {
+    let at_once = clients / (spread / 1000.0).max(1.0);
+    if at_once <= behind.spare {
+        return;
+    }
+    t.extend(&behind.row.trace);
+    // A connection may make fewer calls than a request does.
+    out.report_at(Severity::Warn, rule, &[&c.at], t, |finding| {
+        let need = rounded_up(clients / behind.spare * 1000.0);
+        let text = phrase!(
+            "{} clients connect at {}, but {} has room for {} if each makes the calls of a request",
+            Amount::Count(clients),
+            Amount::PerSecond(at_once),
+            behind.row.name(),
+            Amount::PerSecond(behind.spare)
+        );
+        finding.about(text).fields(["reconnect_spread"]).because(behind.row.field).set(
+            0,
+            format!("spread connections over {need}"),
+            "reconnect_spread",
+            need.to_string(),
+        )
+    });
 }
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
@@ -39,6 +100,12 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let Some((peak, _)) = callee.take_utilisation(&mut load) else { continue };
         let (Some(spread), clients) = (t.num(c.reconnect_spread()), clients as f64) else { continue };
         let spare = capacity * (1.0 - peak);
+        if let Some(behind) = tightest_behind(w, &callee).filter(|behind| behind.spare < spare)
+            && (c.stated().herd_causes().is_some() || c.stated().reconnect_spread().is_some())
+        {
+            report_behind(rule, &c, (clients, spread), &behind, t, out);
+            continue;
+        }
         if clients <= spare.max(0.0) || (spare > 0.0 && spread >= clients / spare * 1000.0) {
             continue;
         }
@@ -50,18 +117,18 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let severity = if described && at_once > capacity { Severity::Error } else { Severity::Warn };
         out.report_at(severity, rule, &[&c.at], t, |finding| {
             let finding =
-                finding.condition(format!("{} has less than {} to spare", callee.id, Amount::PerSecond(at_once)));
+                finding.condition(phrase!("{} has less than {} to spare", callee.id, Amount::PerSecond(at_once)));
             let within = if spread > 0.0 { format!("within {}", show_ms(spread)) } else { "at once".to_owned() };
-            let start = format!("{}: {} clients can connect {within}, but {}", c.id, Amount::Count(clients), callee.id);
+            let start = phrase!("{}: {} clients can connect {within}, but {}", c.id, Amount::Count(clients), callee.id);
             let finding = finding.fields(["reconnect_spread"]).because(callee.at.field("capacity"));
             if spare <= 0.0 {
                 return finding
-                    .says(format!("{start} has no spare capacity at the peak"))
-                    .advise(format!("add capacity to {} first: no jitter window is long enough", callee.id));
+                    .says(phrase!("{start} has no spare capacity at the peak"))
+                    .advise(phrase!("add capacity to {} first: no jitter window is long enough", callee.id));
             }
             let need: Span = rounded_up(clients / spare * 1000.0);
             finding
-                .says(format!("{start} has only {} to spare", Amount::PerSecond(spare)))
+                .says(phrase!("{start} has only {} to spare", Amount::PerSecond(spare)))
                 .set(0, format!("spread connections over {need}"), "reconnect_spread", need.to_string())
                 .advise("limit new connections to a rate that the server can handle")
         });

@@ -1,5 +1,6 @@
 //! Whether multiplied load keeps a service overloaded. Arithmetic raises the question, and the simulation answers it.
 
+use crate::evaluation::numbers::sizing::sizing;
 use crate::evaluation::rules::prelude::*;
 use crate::evaluation::simulation::Kind;
 use crate::evaluation::simulation::evidence::{Outcome, evidence};
@@ -10,8 +11,20 @@ const HOPELESS: f64 = 8.0;
 /// The peak utilisation of a service, if it follows from stated values.
 pub(super) fn stated_peak(s: Option<&ServiceView<'_>>, t: &mut Provenance) -> Option<f64> {
     let mut inputs = Provenance::new();
-    let (peak, _) = s?.take_utilisation(&mut inputs).filter(|_| inputs.is_proven())?;
-    t.extend(&inputs);
+    let s = s?;
+    let by_capacity = s.take_utilisation(&mut inputs);
+    if let Some((peak, _)) = by_capacity
+        && inputs.is_proven()
+    {
+        t.extend(&inputs);
+        return Some(peak);
+    }
+    if !s.is_store() {
+        return None;
+    }
+    // A store can state the capacity of its nodes instead.
+    let (peak, row) = sizing(s.system()).fullest(&s.at)?;
+    t.extend(&row.trace);
     Some(peak)
 }
 
@@ -21,16 +34,16 @@ pub(super) fn persists(factor: f64, peak: Option<f64>) -> Option<bool> {
 }
 
 /// "stock recovers only below 3.7% utilisation (peak: 60%)".
-fn recovery(service: &str, factor: f64, peak: Option<f64>) -> String {
+fn recovery(service: impl std::fmt::Display, factor: f64, peak: Option<f64>) -> Phrase {
     let percent = |share: f64| show_short(share * 100.0);
     match peak {
         Some(peak) if peak * factor < 1.0 => {
-            format!("{service} still recovers, at {}% utilisation", percent(peak * factor))
+            phrase!("{service} still recovers, at {}% utilisation", percent(peak * factor))
         }
         Some(peak) => {
-            format!("{service} recovers only below {}% utilisation (peak: {}%)", percent(1.0 / factor), percent(peak))
+            phrase!("{service} recovers only below {}% utilisation (peak: {}%)", percent(1.0 / factor), percent(peak))
         }
-        None => format!("{service} recovers only below {}% utilisation", percent(1.0 / factor)),
+        None => phrase!("{service} recovers only below {}% utilisation", percent(1.0 / factor)),
     }
 }
 
@@ -78,17 +91,17 @@ impl<'a> Simulated<'a> {
     }
 
     /// A clause on the recovery of a service: that of [`recovery`], unless the simulation contradicts it.
-    pub fn clause(self, service: &str, factor: f64, peak: Option<f64>) -> String {
+    pub fn clause(self, service: impl std::fmt::Display, factor: f64, peak: Option<f64>) -> Phrase {
         match (self, persists(factor, peak)) {
             (Self::Recovers(Some(protection)), Some(true)) => {
-                format!("{service} recovers only because of {protection}")
+                phrase!("{service} recovers only because of {protection}")
             }
-            (Self::Recovers(None), Some(true)) => format!("{service} still recovers in a simulation"),
+            (Self::Recovers(None), Some(true)) => phrase!("{service} still recovers in a simulation"),
             (Self::NearTheLimit, _) => {
-                format!("the system is near the load at which it no longer recovers from an outage of {service}")
+                phrase!("the system is near the load at which it no longer recovers from an outage of {service}")
             }
-            (Self::Unclear, Some(true)) => format!("only `dsbench simulate` shows whether {service} recovers"),
-            (Self::StaysOverloaded, Some(false)) => format!("{service} does not recover in a simulation"),
+            (Self::Unclear, Some(true)) => phrase!("only `dsbench simulate` shows whether {service} recovers"),
+            (Self::StaysOverloaded, Some(false)) => phrase!("{service} does not recover in a simulation"),
             _ => recovery(service, factor, peak),
         }
     }

@@ -26,12 +26,13 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         }
         let callee = c.callee();
         // Retries of all layers above reach the callee, not only those of this call.
-        let factor = callee.as_ref().and_then(|callee| w.graph.budgeted_at(callee.id)).unwrap_or(own).max(own);
+        let by_own = 1.0 + (own - 1.0) * share_of_callee(&c).unwrap_or(1.0);
+        let factor = callee.as_ref().and_then(|callee| w.graph.budgeted_at(callee.id)).unwrap_or(by_own).max(by_own);
         let peak = storm::stated_peak(callee.as_ref(), &mut t);
         // RTY-02 reports the harm of several layers together.
         let layered = factor > own && factor > 3.0;
         let ours = callee.as_ref().filter(|callee| !callee.is_external());
-        let severity = match (storm::persists(if layered { own } else { factor }, peak), ours) {
+        let severity = match (storm::persists(if layered { by_own } else { factor }, peak), ours) {
             (Some(true), _) if c.retry_budget_kind().stated() && peak.is_some() => Severity::Error,
             (Some(true), Some(callee)) if peak.is_some() && must_recover(w, &callee.at) => Severity::Error,
             (Some(true), _) if !layered => Severity::Warn,
@@ -52,28 +53,37 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 .as_ref()
                 .filter(is_shared)
                 .and_then(|callee| w.graph.loads.as_ref()?.worst.get(*w.graph.index.get(callee.id)?).copied());
-            let (name, load) =
-                callee.as_ref().map_or(("the callee", None), |callee| (callee.id.as_ref(), callee.load().admitted));
-            let text = format!(
+            let (name, load) = callee
+                .as_ref()
+                .map_or(("the callee".into(), None), |callee| (Phrase::of(callee.id), callee.load().admitted));
+            let text = phrase!(
                 "{}: retries multiply the load by {} in an outage, and {}",
                 c.id,
                 show_short(factor),
-                simulated.clause(name, factor, peak)
+                simulated.clause(&name, factor, peak)
             );
-            let finding = finding.condition(match (peak, load.filter(|load| *load > 0.0)) {
-                (Some(peak), _) => format!("the call makes {} attempts or more", (1.0 / peak).ceil().max(2.0)),
+            let is_rated = w.workloads().all(|x| x.stated().rate_peak().is_some());
+            let finding = finding.condition(match (peak, load.filter(|load| is_rated && *load > 0.0)) {
+                (Some(peak), _) => phrase!("the call makes {} attempts or more", (1.0 / peak).ceil().max(2.0)),
                 (None, Some(load)) => {
                     let needed = Amount::PerSecond(worst.unwrap_or(load * factor));
-                    let assumed = callee.as_ref().map(assumed_attempts).unwrap_or_default();
-                    format!("the capacity of {name} is below {needed}{assumed}")
+                    let assumed = worst.and(callee.as_ref()).map(assumed_attempts).unwrap_or_default();
+                    phrase!("the capacity of {name} is below {needed}{assumed}")
                 }
-                (None, None) => format!("{name} runs above {}% at the peak", show_short(100.0 / factor)),
+                (None, None) => phrase!("{name} runs above {}% at the peak", show_short(100.0 / factor)),
             });
             let (budget, edits) = budget_for(&c, simulated);
             let finding = finding.says(text).fields(["retry_budget.kind", "attempts"]);
             finding.fix(0, format!("set {budget}"), edits).set(0, "make one attempt", "attempts", 1)
         });
     }
+}
+
+/// The part of the load of its callee that a call brings, if stated rates give it. Its retries multiply only that.
+fn share_of_callee(c: &CallView<'_>) -> Option<f64> {
+    let all = c.callee()?.load_peak().filter(|all| *all > 0.0)?;
+    let is_rated = c.system().workloads().all(|x| x.stated().rate_peak().is_some());
+    if is_rated { Some((c.load()? / all).min(1.0)) } else { None }
 }
 
 /// A retry budget for a call, in words and as edits.

@@ -22,9 +22,9 @@ fn check(rule: &'static Rule, c: &ChangePathView<'_>, out: &mut Out<'_>) {
     }
     out.report(rule, &[&c.at], t, |finding| {
         let mut finding = finding.says(match step {
-            Some(1) => format!("changes of {} reach one failure domain after the other without a bake time", c.id),
-            Some(n) => format!("changes of {} reach {n} failure domains at once", c.id),
-            None => format!("changes of {} reach all failure domains at once: no step size is stated", c.id),
+            Some(1) => phrase!("changes of {} reach one failure domain after the other without a bake time", c.id),
+            Some(n) => phrase!("changes of {} reach {n} failure domains at once", c.id),
+            None => phrase!("changes of {} reach all failure domains at once: no step size is stated", c.id),
         });
         finding = finding.condition("a change reaches the next failure domain before its effect is seen");
         let mut edits = Vec::new();

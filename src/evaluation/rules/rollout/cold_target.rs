@@ -25,7 +25,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             } else {
                 ("", "")
             };
-            f.says(format!("{} gets all reads, but a copy brings {lacks}no warm cache", target.id))
+            f.says(phrase!("{} gets all reads, but a copy brings {lacks}no warm cache", target.id))
                 .in_phase(timeline.phases[place])
                 .fields(["warmed_up"])
                 .condition("no step prepares it")

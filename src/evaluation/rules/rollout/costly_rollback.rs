@@ -38,7 +38,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         }
         out.report(rule, &[&p.at], t, |finding| {
             let mut finding = finding
-                .says(format!(
+                .says(phrase!(
                     "phase {}: a rollback takes {} with {}% of requests failing, {}% of the error budget of {} ({})",
                     p.id,
                     show_ms(time),

@@ -24,14 +24,14 @@ fn members(dataset: &Dataset) -> Option<u64> {
 }
 
 /// The harm, and whether it is certain.
-fn harm(d: &DatasetView<'_>, old: u64, new: u64) -> Option<(String, Severity)> {
+fn harm(d: &DatasetView<'_>, old: u64, new: u64) -> Option<(Phrase, Severity)> {
     let (replication, joining) = (d.replication(), crate::text::count(new, "empty member"));
     match replication.scheme().value? {
         Scheme::LeaderlessQuorum => {
             let (n, r) = (replication.n().value?, replication.r().value?);
             let share = Some(unreadable(old, new, n, r)).filter(|share| *share > 0.0)?;
             Some((
-                format!(
+                phrase!(
                     "{} has {joining} beside {old}, so a read of {r} replicas can find nothing for {} of the keys",
                     d.id,
                     whole_percent(share.max(0.01))
@@ -45,7 +45,7 @@ fn harm(d: &DatasetView<'_>, old: u64, new: u64) -> Option<(String, Severity)> {
                 && u64::midpoint(old, new) > old / 2 =>
         {
             let quorum = u64::midpoint(old, new) + 1;
-            let text = format!("{} has {joining}, so a write needs {quorum} voters while {old} have the data", d.id);
+            let text = phrase!("{} has {joining}, so a write needs {quorum} voters while {old} have the data", d.id);
             Some((text, if quorum > old { Severity::Error } else { Severity::Warn }))
         }
         _ => None,

@@ -51,7 +51,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         return;
     }
     out.report(rule, &[&p.at], t, |mut finding| {
-        let mut text = format!("phase {}", p.id);
+        let mut text = phrase!("phase {}", p.id);
         let mut edits = Vec::new();
         if large {
             text += &format!(" starts with {}% of users instead of at most 5%", show_short(share * 100.0));

@@ -44,28 +44,28 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             let mut lacks = Vec::new();
             let mut edits = Vec::new();
             if !saved {
-                lacks.push("no backup is taken".to_owned());
+                lacks.push(phrase!("no backup is taken"));
                 finding = finding.fields(["backup_taken"]);
                 edits.push(set(&p.at, "backup_taken", true));
             }
             if !tried {
-                lacks.push("it is not rehearsed".to_owned());
+                lacks.push(phrase!("it is not rehearsed"));
                 finding = finding.fields(["dry_run"]);
                 edits.push(set(&p.at, "dry_run", true));
             }
             if let Some(d) = bare {
-                lacks.push(format!("{} has no backups", d.id));
+                lacks.push(phrase!("{} has no backups", d.id));
                 finding = finding.because(d.at.field("backup.kind"));
                 edits.push(set(&d.at, "backup.kind", "pitr"));
             }
             let harm = if finding.grade().is_proven() {
-                lacks.join(" and ")
+                lacks.iter().joined(" and ")
             } else {
-                "its preparation is not fully stated".to_owned()
+                phrase!("its preparation is not fully stated")
             };
             finding = finding
-                .condition(lacks.join(" or "))
-                .says(format!("phase {} is irreversible, but {harm}", p.id))
+                .condition(lacks.iter().joined(" or "))
+                .says(phrase!("phase {} is irreversible, but {harm}", p.id))
                 .fix(2, "take a backup, test a restore, and rehearse on a copy", edits);
             if marked(p) && !one_way {
                 finding = finding.set(

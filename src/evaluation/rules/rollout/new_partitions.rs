@@ -27,7 +27,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             }
             out.report(rule, &[&at], t, |f| {
                 let share = whole_percent((to - from) as f64 / to as f64);
-                f.says(format!(
+                f.says(phrase!(
                     "{id} grows from {from} to {to} partitions; \
                      {share} of the messages are lost until the consumers find the new ones"
                 ))

@@ -22,12 +22,14 @@ fn check(rule: &'static Rule, c: &ChangeView<'_>, out: &mut Out<'_>) {
     t.mention(phase.order());
     out.report(rule, &[&c.at], t, |finding| {
         finding
-            .about(format!(
+            .about(phrase!(
                 "it is part of phase {}, but needs {}, which follows in phase {}",
-                own.id, other.id, phase.id
+                own.id,
+                other.id,
+                phase.id
             ))
             .fields(["phase", "depends_on"])
             .because(other.at.field("phase"))
-            .set(0, format!("move it to phase {}", phase.id), "phase", phase.id.text())
+            .set(0, phrase!("move it to phase {}", phase.id), "phase", phase.id.text())
     });
 }

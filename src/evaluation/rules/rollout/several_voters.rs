@@ -19,7 +19,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let Some(voters) = t.take(c.voters_at_once()).filter(|v| *v > 1) else { continue };
         out.report(rule, &[&c.at], t, |finding| {
             finding
-                .says(format!(
+                .says(phrase!(
                     "change {}: {voters} voters change at once, so the old and the new majority can elect different leaders",
                     c.id
                 ))

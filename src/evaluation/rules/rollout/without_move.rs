@@ -7,7 +7,7 @@ rule!("ROL-13" "data-moves-unchecked" Warn Justified Data, "data changes its pla
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let file = w.written().as_filed();
-    let mut report = |at: FieldRef, phase: Id, text: String| {
+    let mut report = |at: FieldRef, phase: Id, text: Phrase| {
         let mut t = out.trace();
         t.wait_for(FieldRef::single("move", ""));
         out.report(rule, &[&at], t, |f| {
@@ -20,12 +20,12 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let moving = w.phases().filter_map(|phase| Some(((*phase.stated().kind())?, phase)));
     let moving = moving.filter(|(kind, _)| kind.moves_data() && *kind != PhaseKind::Cleanup && file.r#move.is_empty());
     if let Some((kind, phase)) = moving.min_by_key(|(kind, _)| *kind != PhaseKind::DualWrite) {
-        let time = phase.stated().bake().map(|bake| format!(" for {bake}")).unwrap_or_default();
+        let time = phase.stated().bake().map(|bake| phrase!(" for {bake}")).unwrap_or_default();
         let text = match kind {
             PhaseKind::DualWrite => {
-                format!("each write goes to two stores{time}; they differ once the second write fails or is overtaken")
+                phrase!("each write goes to two stores{time}; they differ once the second write fails or is overtaken")
             }
-            _ => "a write during the copy can be lost".to_owned(),
+            _ => phrase!("a write during the copy can be lost"),
         };
         return report(phase.at, *phase.id, text);
     }
@@ -41,12 +41,12 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 Some(new) if old.needs_move_to(new) => report(
                     FieldRef::entity("dataset", id),
                     phase,
-                    format!("the rows of {id} get another place, and a write meanwhile can be lost"),
+                    phrase!("the rows of {id} get another place, and a write meanwhile can be lost"),
                 ),
                 None if is_replaced() && !file.queue.contains_key(id) => report(
                     FieldRef::entity("dataset", id),
                     phase,
-                    format!("{id} is removed, and nothing copies its data"),
+                    phrase!("{id} is removed, and nothing copies its data"),
                 ),
                 _ => {}
             }

@@ -14,7 +14,7 @@ fn check(rule: &'static Rule, p: &PhaseView<'_>, out: &mut Out<'_>) {
         (false, false) => return,
     };
     out.report(rule, &[&p.at], Provenance::new(), |finding| {
-        let mut finding = finding.says(format!("phase {} has {missing}", p.id));
+        let mut finding = finding.says(phrase!("phase {} has {missing}", p.id));
         let mut edits = Vec::new();
         let mut steps = Vec::new();
         if no_rollback {

@@ -27,7 +27,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 "a query for today's key reads several"
             };
             finding
-                .advise(format!("use a finer key{key}; {gain}{price}"))
+                .advise(format!("use a finer key{key}"))
+                .at_price(phrase!("{gain}{price}"))
                 .advise("state the capacity of that partition or of its consumer, if it handles this load")
         });
     }

@@ -11,20 +11,20 @@ fn consume_faster(finding: Finding, w: &System<'_>, needed: NeededRate) -> Findi
     let rate = per_s_at_least(needed.per_s);
     let Some(s) = needed.consumer.and_then(|id| w.service(&id)) else {
         return finding.advise(match needed.behind {
-            Some(part) => format!("process {rate}: raise the limit of {part} first, or allow a longer wait"),
+            Some(part) => phrase!("process {rate}: raise the limit of {part} first, or allow a longer wait"),
             None if needed.exceeds_partition => {
-                format!("process {rate}: spread the messages over more keys and partitions, then add consumers")
+                phrase!("process {rate}: spread the messages over more keys and partitions, then add consumers")
             }
-            None => format!("process {rate}: add consumers, or raise the rate that limits them"),
+            None => phrase!("process {rate}: add consumers, or raise the rate that limits them"),
         });
     };
     match s.stated().replicas().zip(*s.stated().capacity()).filter(|_| needed.is_after_scaling) {
         Some((now, capacity)) => {
             let most = (needed.per_s / capacity.get() * now as f64 - 1e-9).ceil() as u64;
-            let words = format!("let {} scale to {most} instances, for {rate}", s.id);
+            let words = phrase!("let {} scale to {most} instances, for {rate}", s.id);
             finding.fix(1, words, vec![set(&s.at, "max_replicas", whole(most))])
         }
-        None => finding.fix(1, format!("give {} a capacity of {rate}", s.id), vec![set(&s.at, "capacity", rate)]),
+        None => finding.fix(1, phrase!("give {} a capacity of {rate}", s.id), vec![set(&s.at, "capacity", rate)]),
     }
 }
 

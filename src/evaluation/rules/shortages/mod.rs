@@ -35,7 +35,7 @@ pub(super) fn report(rule: &'static Rule, row: &Row, out: &mut Out<'_>, fixes: i
     let at: Vec<&FieldRef> =
         std::iter::once(&row.at).chain(row.failure.iter().filter(|_| row.resource == Resource::Recovery)).collect_vec();
     out.report_at(severity.min(rule.severity), rule, &at, row.trace.clone(), |finding| {
-        let finding = finding.says(format!("{}: {}", row.statement(), row.arithmetic())).because(row.field);
+        let finding = finding.says(phrase!("{}: {}", row.statement(), row.arithmetic())).because(row.field);
         let finding = row.failure.iter().fold(finding, |finding, failure| finding.because(failure.field("stance")));
         fixes(finding.condition("the values that are not stated do not lower that need"))
     });

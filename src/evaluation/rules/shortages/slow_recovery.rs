@@ -31,7 +31,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         super::report(rule, row, out, |finding| {
             // A single step is its own sum.
             let finding = if row.subject == Subject::Restore && row.steps.len() == 1 {
-                finding.about(format!("{} ({})", row.arithmetic(), row.cells()[2]))
+                finding.about(phrase!("{} ({})", row.arithmetic(), row.cells()[2]))
             } else {
                 finding
             };

@@ -32,7 +32,7 @@ fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
     let Some(level) = t.take(claim) else { return };
     out.report(rule, &[&x.at], t, |finding| {
         finding
-            .says(format!(
+            .says(phrase!(
                 "{} retries writes without repeating the reads; this can lose updates, but {operation} requires {level}",
                 x.id
             ))

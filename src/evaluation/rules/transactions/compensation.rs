@@ -13,7 +13,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             t.wait_for(x.at.field("steps"));
             out.report(rule, &[&x.at], t, |finding| {
                 finding
-                    .says(format!("{} is a saga, but its steps and their compensations are not stated", x.id))
+                    .says(phrase!("{} is a saga, but its steps and their compensations are not stated", x.id))
                     .fields(["steps", "protocol"])
                     .condition("a step has no compensation")
                     .advise("list the steps, each with its compensation")

@@ -38,7 +38,7 @@ fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
             let mut all: Vec<&str> = services.iter().chain(&stores).chain(&brokers).copied().collect_vec();
             let mut seen = HashSet::default();
             all.retain(|name| seen.insert(*name));
-            Some(if all.len() > 1 { all } else { vec!["several services"] })
+            Some(if all.len() > 1 { all } else { Vec::new() })
         }
         Some(_) => None,
         None => [&services, &stores].into_iter().find(|names| names.len() > 1).cloned(),
@@ -57,32 +57,35 @@ fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
         // A provider reads no outbox.
         let is_provider = |name: &&&str| w.service(name).is_some_and(|s| s.is_external());
         if let (Some(provider), Some(own)) = (pair.iter().find(is_provider), pair.iter().find(|n| !is_provider(n))) {
+            let [provider, own] = [provider, own].map(Named);
             return finding
-                .says(format!(
+                .says(phrase!(
                     "a crash between the call to {provider} and the write of {own} leaves an effect without a record"
                 ))
                 .fields(["protocol", "participants"])
-                .advise(format!("store the intent before the call, and reconcile open intents with {provider}"));
+                .advise(phrase!("store the intent before the call, and reconcile open intents with {provider}"));
         }
         if let [store, broker] = pair[..]
             && w.dataset(store).is_some()
             && w.queue(broker).is_some()
         {
-            let text = format!("{} writes to {store} and sends to {broker} separately", x.id);
+            let [store, broker] = [store, broker].map(Named);
+            let text = phrase!("{} writes to {store} and sends to {broker} separately", x.id);
             return finding
-                .says(format!("{text}; after a crash in between, only one of the two has happened"))
+                .says(phrase!("{text}; after a crash in between, only one of the two has happened"))
                 .fields(["protocol", "participants"])
                 .fix(
                     2,
-                    format!("store the message in {store} in the same transaction, and relay it (outbox)"),
+                    phrase!("store the message in {store} in the same transaction, and relay it (outbox)"),
                     outbox(x),
                 );
         }
         let stores = match pair.as_slice() {
-            [one, other] => format!("{one} and {other}"),
-            all => all.join(", "),
+            [one, other] => phrase!("{} and {}", Named(one), Named(other)),
+            [] => "several services".into(),
+            all => all.iter().map(Named).joined(", "),
         };
-        let text = format!("{} writes to {stores} separately; a crash in between leaves them inconsistent", x.id);
+        let text = phrase!("{} writes to {stores} separately; a crash in between leaves them inconsistent", x.id);
         finding
             .says(text)
             .fields(["protocol", "participants"])

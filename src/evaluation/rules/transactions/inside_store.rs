@@ -13,7 +13,7 @@ fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
     let (Some(_), Some(_)) = (t.take(x.protocol()), t.take(x.span())) else { return };
     out.report(rule, &[&x.at], t, |finding| {
         finding
-            .says(format!("{} uses two-phase commit within one store: state who resolves in-doubt transactions", x.id))
+            .says(phrase!("{} uses two-phase commit within one store: state who resolves in-doubt transactions", x.id))
             .fields(["protocol", "span"])
             .advise("document the procedure, alert on the age of in-doubt transactions, and state lock_hold_p99")
     });

@@ -2,7 +2,6 @@
 
 use crate::evaluation::rules::prelude::*;
 use crate::model::system::hazards::shared_datasets;
-use crate::text::listed;
 
 rule!(
     "TXN-11" "several-writers" Warn Justified Data, "several services write one database", topic SeveralWriters,
@@ -30,7 +29,10 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         out.report(rule, &[&d.at], t, |finding| {
             let checked = vec![set(&d.at, "concurrent_writers", "many"), set(&d.at, "conflict_policy", "reject")];
             finding
-                .says(format!("{} share {dataset}; one can overwrite the update of another", listed(&writers, 4)))
+                .says(phrase!(
+                    "{} share {dataset}; one can overwrite the update of another",
+                    Phrase::listed(&writers, 4)
+                ))
                 .fields(["concurrent_writers"])
                 .condition("they change the same items without a lock or a version check")
                 .set(2, "give each item one service that writes it", "concurrent_writers", "one_per_key")

@@ -56,7 +56,7 @@ fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
         }
         let local = vec![set(&x.at, "protocol", "local_acid"), set(&x.at, "span", "single_shard")];
         finding
-            .says(format!("{} uses two-phase commit on the hot path: {}", x.id, costs.join(", and ")))
+            .says(phrase!("{} uses two-phase commit on the hot path: {}", x.id, costs.join(", and ")))
             .fields(["protocol", "hot_path"])
             .fix(2, "commit locally, publish from an outbox, and make consumers idempotent", outbox(x))
             .fix(3, "keep data that changes together in one shard", local)

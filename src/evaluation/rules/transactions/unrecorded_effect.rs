@@ -21,10 +21,10 @@ fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
     }
     out.report(rule, &[&call.at], t, |finding| {
         finding
-            .says(format!("{} can fail between its call to {} and its write to {store}", s.id, provider.id))
+            .says(phrase!("{} can fail between its call to {} and its write to {store}", s.id, provider.id))
             .fields(["to"])
-            .condition(format!("the call changes something at {}", provider.id))
-            .advise(format!(
+            .condition(phrase!("the call changes something at {}", provider.id))
+            .advise(phrase!(
                 "store the intent in {store} before the call, and reconcile open intents with {}",
                 provider.id
             ))

@@ -39,7 +39,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             let visible: f64 = steps.iter().filter_map(|s| s.latency).map(Span::get).sum();
             let seen = if visible > 0.0 { format!(" for {}", show_ms(visible)) } else { String::new() };
             let text =
-                format!("{}: other requests can see its intermediate state{seen} and break \"{invariant}\"", x.id);
+                phrase!("{}: other requests can see its intermediate state{seen} and break \"{invariant}\"", x.id);
             let edits = open.iter().map(|(i, _)| write(&x, *i, "semantic_lock", true)).collect_vec();
             finding
                 .says(text)

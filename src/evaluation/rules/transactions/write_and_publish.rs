@@ -2,7 +2,6 @@
 
 use crate::evaluation::rules::prelude::*;
 use crate::model::system::hazards::publishers;
-use crate::text::join;
 
 rule!(
     "TXN-10" "write-and-publish" Warn Justified Data, "a write and its message may not commit together", topic LostMessage,
@@ -26,19 +25,19 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             continue;
         }
         out.report(rule, &[&s.at], t, |finding| {
-            let (store, queues) = (publisher.store, join(&publisher.queues, "and"));
+            let (store, queues) = (publisher.store, Phrase::join(&publisher.queues, "and"));
             let parts = std::iter::once(&store).chain(&publisher.queues).map(|id| Value::from(&**id)).collect_vec();
             let outbox =
                 vec![set(&transaction, "protocol", "outbox"), set(&transaction, "participants", Value::Array(parts))];
             finding
-                .says(format!(
+                .says(phrase!(
                     "{} writes to {store} and publishes to {queues}; \
                      without an outbox, a crash in between loses the message",
                     s.id
                 ))
                 .fields(["datasets"])
                 .condition("the write and the message are not committed together")
-                .fix(2, format!("add an outbox: store the message in {store} with the write, and relay it"), outbox)
+                .fix(2, phrase!("add an outbox: store the message in {store} with the write, and relay it"), outbox)
         });
     }
 }

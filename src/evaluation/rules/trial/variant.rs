@@ -15,11 +15,17 @@ pub(crate) struct Method {
     today: Option<Date>,
     simulates: Simulates,
     uses_samples: bool,
+    sharing: u64,
 }
 
 impl Method {
     pub(crate) fn new(today: Option<Date>, simulates: Simulates) -> Self {
-        Self { today, simulates, uses_samples: false }
+        Self { today, simulates, uses_samples: false, sharing: 1 }
+    }
+
+    /// For one of some variants that together simulate only as much as one brief.
+    pub(crate) fn among(self, variants: usize) -> Self {
+        Self { sharing: variants.max(1) as u64, ..self }
     }
 
     /// Adds the sampled numbers that are cached. A document does without them, so that its bytes depend only on the brief.
@@ -50,7 +56,8 @@ pub(crate) struct Judged<'a> {
 impl<'a> Judged<'a> {
     /// The brief as it is, to compare its variants with.
     pub(crate) fn new(brief: &'a Brief, method: Method) -> Self {
-        let system = System::new(brief).simulating(method.simulates);
+        let mut system = System::new(brief).simulating(method.simulates);
+        system.sharing = method.sharing;
         Self { system, method, figures: OnceCell::new(), findings: OnceCell::new() }
     }
 

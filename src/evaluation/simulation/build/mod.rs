@@ -10,6 +10,7 @@ mod instances;
 mod scale;
 mod stations;
 
+use crate::text::{Phrase, phrase};
 use dsbench_simulation::model::{Closed, Model, NEVER, Use, Workload, time};
 
 pub(super) use assumed::{Assumed, Unstated, UnstatedKind};
@@ -67,10 +68,9 @@ impl StationPart {
     }
 
     /// Its name in a sentence.
-    pub fn name(&self) -> String {
-        let FieldRef { kind, id, .. } = self.at();
-        let id = id.map_or("", |id| id.text());
-        if kind == "service" { id.to_owned() } else { format!("{kind} {id}") }
+    pub fn name(&self) -> Phrase {
+        let at = self.at();
+        if at.kind == "service" { Phrase::of(at.name()) } else { phrase!("{} {}", at.kind, at.name()) }
     }
 }
 

@@ -72,7 +72,7 @@ fn stated_ms(s: &ServiceView<'_>) -> Option<f64> {
         // The 99th percentile of exponential times is 4.6 times their mean, and must not exceed the stated one.
         Some(s.latency_p99().value.map_or(p50, |p99| p50.min(p99.get() / 4.6)))
     };
-    s.service_time_mean().value.map(Span::get).or_else(of_latency).filter(|ms| *ms > 0.0)
+    s.busy_time().map(|time| time.ms).or_else(of_latency).filter(|ms| *ms > 0.0)
 }
 
 /// Gives a station its servers. Without a capacity it has as many as it needs.

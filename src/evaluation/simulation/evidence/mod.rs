@@ -4,6 +4,7 @@
 mod plan;
 mod runs;
 
+use crate::text::Phrase;
 use std::sync::Arc;
 
 use super::build::Design;
@@ -21,7 +22,7 @@ pub(crate) use runs::rehearse;
 pub(crate) struct Collapse {
     /// The parts that stay overloaded, or the call whose setting does harm; the first matters most.
     pub parts: Vec<FieldRef>,
-    pub cause: String,
+    pub cause: Phrase,
     /// Whether it ends by itself, only after more than some minutes.
     pub is_passing: bool,
     pub timeline: Timeline,
@@ -74,7 +75,7 @@ pub(crate) fn evidence<'a>(w: &'a System<'_>) -> &'a Arc<Evidence> {
 
 impl Collapse {
     /// Changes that may end it, each with its weight and its words. They are not verified.
-    pub fn changes(&self, w: &System<'_>, fault: &Fault) -> Vec<(u8, String, Vec<Edit>)> {
+    pub fn changes(&self, w: &System<'_>, fault: &Fault) -> Vec<(u8, Phrase, Vec<Edit>)> {
         let Ok(design) = Design::new(w) else { return Vec::new() };
         let mut all = Vec::new();
         for ladder in ladders(w, &design, fault, &self.culprit) {

@@ -69,7 +69,8 @@ impl Judge<'_> {
         if !guessed.is_empty() {
             return Some(Outcome::Open(guessed));
         }
-        let (outcome, events) = if self.events < EVENTS { self.subject.simulated(self.w, plan)? } else { (None, 0) };
+        let (outcome, events) =
+            if self.events < EVENTS / self.w.sharing { self.subject.simulated(self.w, plan)? } else { (None, 0) };
         self.events += events;
         Some(match (outcome, self.left_out.first()) {
             (None, _) => Outcome::NotChecked("it needs a longer simulation; run `dsbench simulate`".to_owned()),

@@ -41,6 +41,7 @@ struct Cached {
     subject: Subject,
     plan: Planned,
     has_reasons: bool,
+    sharing: u64,
     result: (Option<Outcome>, u64),
 }
 
@@ -70,7 +71,9 @@ impl Subject {
         let fits = |known: &&Cached| {
             let is_same =
                 known.plan == *plan && known.subject.design == self.design && known.subject.harsh == self.harsh;
-            is_same && (known.has_reasons || !needs_reasons)
+            // A larger share of the budget may suffice for a fault that was beyond the bound.
+            let is_settled = known.result.0.is_some() || known.sharing <= w.sharing;
+            is_same && is_settled && (known.has_reasons || !needs_reasons)
         };
         let known = cache().iter().rfind(fits).map(|known| known.result.clone());
         if known.is_some() || w.simulates == Simulates::IfCached {
@@ -89,7 +92,13 @@ impl Subject {
         if cache.len() == CACHED {
             cache.remove(0);
         }
-        cache.push(Cached { subject, plan: plan.clone(), has_reasons, result: (outcome.clone(), events) });
+        cache.push(Cached {
+            subject,
+            plan: plan.clone(),
+            has_reasons,
+            sharing: w.sharing,
+            result: (outcome.clone(), events),
+        });
         Some((outcome, events))
     }
 }
@@ -115,7 +124,7 @@ impl Runner<'_> {
         let fault = Fault { from_ms: 6000.0, ..self.fault.clone() };
         let options = Options { load: Some(design.load() * load), ..OPTIONS };
         let mut experiment = Experiment::sized(self.w, design, &fault, &options, size).ok()?;
-        let most = EVENTS_OF_A_FAULT.saturating_sub(self.events);
+        let most = (EVENTS_OF_A_FAULT / self.w.sharing).saturating_sub(self.events);
         let least = experiment.design.flow.normal.iter().sum::<f64>() * f64::from(experiment.plan.may_end_from?) * 2.0;
         if least > most as f64 {
             return None;

@@ -5,6 +5,7 @@ use crate::collect::CollectVec;
 use crate::model::brief::catalogue::Kind;
 use crate::model::brief::{Brief, Dataset, Id, PhaseKind, Value};
 use crate::order::Order;
+use crate::text::{Phrase, phrase};
 
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) enum Alteration {
@@ -142,11 +143,11 @@ impl<'a> Timeline<'a> {
     }
 
     /// The same in words.
-    pub fn names_of(&self, id: Id) -> [String; 2] {
+    pub fn names_of(&self, id: Id) -> [Phrase; 2] {
         match self.ends_of(id) {
-            Some((from, to)) if from == to => [format!("the old {from}"), format!("the new {to}")],
-            Some((from, to)) => [from.to_string(), to.to_string()],
-            None => ["its source".to_owned(), "its target".to_owned()],
+            Some((from, to)) if from == to => [phrase!("the old {from}"), phrase!("the new {to}")],
+            Some((from, to)) => [Phrase::of(from), Phrase::of(to)],
+            None => [phrase!("its source"), phrase!("its target")],
         }
     }
 

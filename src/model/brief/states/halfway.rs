@@ -6,13 +6,13 @@ use super::alterations::{Alteration, Timeline};
 use super::projection::{Orphan, write};
 use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Edit, Id, Maintenance, Reconfig, Replication};
-use crate::text::join;
+use crate::text::{Named, Path, Phrase, phrase};
 
 #[derive(Debug)]
 pub(crate) struct Halfway {
     pub brief: Brief,
     /// "while only workload.site has changed".
-    pub words: String,
+    pub words: Phrase,
     pub orphans: Vec<Orphan>,
     /// The dataset whose members change.
     pub group: Option<Id>,
@@ -35,9 +35,9 @@ impl Timeline<'_> {
                 parts.iter().filter(|(other, _)| (*other == part) == is_first).flat_map(|(_, all)| all.iter().copied());
             let (brief, orphans) = self.state(&[self.within(..place), moves.clone(), some.collect_vec()].concat());
             let words = if is_first {
-                format!("while only {part} has changed")
+                phrase!("while only {} has changed", Path(part))
             } else {
-                format!("while {part} has not changed yet")
+                phrase!("while {} has not changed yet", Path(part))
             };
             Halfway { brief, words, orphans, group: None }
         });
@@ -58,7 +58,7 @@ fn both_versions(before: &Brief, after: &Brief) -> Vec<Halfway> {
         }
         Some(Halfway {
             brief,
-            words: "while old and new instances run together".to_owned(),
+            words: phrase!("while old and new instances run together"),
             orphans: Vec::new(),
             group: None,
         })
@@ -117,7 +117,7 @@ pub(crate) fn members(before: &Brief, after: &Brief) -> Vec<Halfway> {
             );
             all.push(Halfway {
                 brief,
-                words: format!("while {id} has its voters in {}", join(&now, "and")),
+                words: phrase!("while {id} has its voters in {}", Phrase::join(now.iter().map(Named), "and")),
                 orphans: Vec::new(),
                 group: Some(id),
             });

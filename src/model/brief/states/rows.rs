@@ -3,6 +3,7 @@
 use super::alterations::{Alteration, Timeline, entity_of};
 use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Id, NoteSource, PhaseKind, StoreProduct, TxnProtocol, differences, entry};
+use crate::text::{Joined, Named, Phrase, phrase};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum RowKind {
@@ -19,7 +20,7 @@ pub(crate) struct Row {
     pub kind: RowKind,
     pub phase: Option<Id>,
     /// "add the store new (PostgreSQL)", "api: replicas from 3 to 12".
-    pub words: String,
+    pub words: Phrase,
     /// Those from which it was imported.
     pub files: Vec<String>,
 }
@@ -30,23 +31,24 @@ impl Row {
     }
 }
 
-fn named(file: &Brief, path: &str) -> String {
+fn named(file: &Brief, path: &str) -> Phrase {
     let (kind, id) = path.split_once('.').unwrap_or_default();
     let ends = file.call.get(id).and_then(|call| call.from.as_ref().zip(call.to.as_ref()));
+    let name = Named(id);
     match (kind, ends, file.dataset.get(id).and_then(|own| own.product).map(StoreProduct::title)) {
-        ("call", Some((from, to)), _) => format!("the call from {from} to {to}"),
+        ("call", Some((from, to)), _) => phrase!("the call from {from} to {to}"),
         ("dataset", _, Some(product)) if !product.to_lowercase().starts_with(id) => {
-            format!("the store {id} ({product})")
+            phrase!("the store {name} ({product})")
         }
-        ("dataset", ..) => format!("the store {id}"),
+        ("dataset", ..) => phrase!("the store {name}"),
         ("transaction", ..)
             if file.transaction.get(id).is_some_and(|own| own.protocol == Some(TxnProtocol::Outbox)) =>
         {
-            format!("the outbox of {id}")
+            phrase!("the outbox of {name}")
         }
-        ("values", ..) => format!("the value {id}"),
-        ("slo", ..) => format!("the objective {id}"),
-        _ => format!("the {kind} {id}"),
+        ("values", ..) => phrase!("the value {name}"),
+        ("slo", ..) => phrase!("the objective {name}"),
+        _ => phrase!("the {kind} {name}"),
     }
 }
 
@@ -59,7 +61,7 @@ fn is_only_described(file: &Brief, path: &str) -> bool {
     own.is_some_and(|own| own.protocol == Some(crate::model::brief::TxnProtocol::None))
 }
 
-fn changed_values(before: &Brief, after: &Brief, part: &str) -> String {
+fn changed_values(before: &Brief, after: &Brief, part: &str) -> Phrase {
     let own = differences(before, after).into_iter().filter(|one| entity_of(&one.path) == part).filter_map(|one| {
         let field = one.path[part.len()..]
             .trim_start_matches(".replication")
@@ -73,16 +75,16 @@ fn changed_values(before: &Brief, after: &Brief, part: &str) -> String {
         });
         Some(
             match (old, new?) {
-                _ if ["steps", "tables"].contains(&field) => format!("new {field}"),
-                (_, new) if new.is_empty() => format!("no {field}"),
-                (Some(old), new) if !old.is_empty() => format!("{field} from {old} to {new}"),
-                (_, new) => format!("{field} {new}"),
+                _ if ["steps", "tables"].contains(&field) => phrase!("new {field}"),
+                (_, new) if new.is_empty() => phrase!("no {field}"),
+                (Some(old), new) if !old.is_empty() => phrase!("{field} from {old} to {new}"),
+                (_, new) => phrase!("{field} {new}"),
             }
             .trim_start()
             .to_owned(),
         )
     });
-    own.collect_vec().join("; ")
+    own.joined("; ")
 }
 
 impl Timeline<'_> {
@@ -105,26 +107,26 @@ impl Timeline<'_> {
             let ends = if let Alteration::Move(id, _) = one { self.ends_of(*id) } else { None };
             let (kind, words) = match (one, ends) {
                 (Alteration::Add(path), _) if is_only_described(self.file, path) => continue,
-                (Alteration::Add(path), _) => (RowKind::Added, format!("add {}", named(self.file, path))),
-                (Alteration::Remove(path), _) => (RowKind::Removed, format!("remove {}", named(self.file, path))),
+                (Alteration::Add(path), _) => (RowKind::Added, phrase!("add {}", named(self.file, path))),
+                (Alteration::Remove(path), _) => (RowKind::Removed, phrase!("remove {}", named(self.file, path))),
                 (Alteration::Set(..), _) => {
                     let values = changed_values(&with_sets(*place), &with_sets(place + 1), &part);
                     if values.is_empty() {
                         continue;
                     }
-                    (RowKind::Changed, format!("change {}: {values}", named(self.file, &part)))
+                    (RowKind::Changed, phrase!("change {}: {values}", named(self.file, &part)))
                 }
                 (Alteration::Move(_, PhaseKind::SwitchWrites), Some((from, to))) if from == to => {
-                    (RowKind::Moved, format!("move the data of {from} to its new servers"))
+                    (RowKind::Moved, phrase!("move the data of {from} to its new servers"))
                 }
                 (Alteration::Move(_, PhaseKind::SwitchWrites), Some((from, to))) => {
-                    (RowKind::Moved, format!("move the data from {from} to {to}"))
+                    (RowKind::Moved, phrase!("move the data from {from} to {to}"))
                 }
                 (Alteration::Move(_, PhaseKind::Cleanup), Some((from, to)))
                     if from != to && !self.file.has(&format!("dataset.{from}.removed")) =>
                 {
                     part = format!("dataset.{from}");
-                    (RowKind::Removed, format!("remove {}", named(self.file, &part)))
+                    (RowKind::Removed, phrase!("remove {}", named(self.file, &part)))
                 }
                 (Alteration::Move(..), _) => continue,
             };

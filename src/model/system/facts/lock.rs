@@ -46,4 +46,10 @@ impl LockView<'_> {
         let protects = self.raw.protects.as_deref().unwrap_or_default();
         !protects.is_empty() && protects.iter().all(|p| p.id.strip_prefix("dataset.").unwrap_or(&p.id) == &*store.id)
     }
+
+    /// Whether it is stated never to expire, in a store that does not release it with the session of its holder.
+    pub(crate) fn outlives_its_holder(&self) -> bool {
+        use LockProvider::{Cloud, RedisMulti, RedisSingle};
+        matches!(self.raw.ttl, Some(Or::B(_))) && matches!(self.raw.provider, Some(RedisSingle | RedisMulti | Cloud))
+    }
 }

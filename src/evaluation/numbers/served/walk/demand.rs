@@ -1,6 +1,6 @@
 //! The walk for a system in which no part is too small: one pass each way, so that no retry adds load.
 
-use super::{Station, Walk};
+use super::{Overload, Station, Walk};
 use crate::collect::CollectVec;
 use crate::evaluation::numbers::served::model::Model;
 use crate::evaluation::numbers::served::state::{Condition, HEALTHY};
@@ -41,7 +41,7 @@ pub(crate) struct Demand {
 
 fn unlimited_walk<'a>(model: &'a Model, state: &'a State, rates: Rates) -> Walk<'a> {
     let load = if let Rates::Peak(load) = rates { load } else { 1.0 };
-    let mut walk = Walk { unlimited: Some(rates), ..Walk::new(model, state, load, None, false) };
+    let mut walk = Walk { unlimited: Some(rates), ..Walk::new(model, state, load, None, Overload::Queues) };
     let count = model.parts.len();
     walk.out = Served { admitted: vec![0.0; count], good: vec![1.0; count], ..Served::default() };
     walk.send_load();

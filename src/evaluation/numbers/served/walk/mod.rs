@@ -2,6 +2,7 @@
 //!
 //! Times and retries raise the load, and the load raises them, so both passes repeat until nothing grows.
 
+mod blame;
 mod demand;
 mod responses;
 
@@ -61,13 +62,23 @@ struct Traffic {
     attempt_ms: f64,
 }
 
+/// The fate of the requests that an overloaded part cannot process.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Overload {
+    /// They fill its queue. Without a bound on that, it answers nothing in time.
+    Collapses,
+    /// They fill a queue that has a bound, and fail at once otherwise.
+    Queues,
+    /// They fail at once, and no request waits in any queue.
+    Rejects,
+}
+
 struct Walk<'a> {
     model: &'a Model,
     state: &'a State,
     load: f64,
     healthy: Option<&'a Served>,
-    /// Whether an overloaded part without a bound on its queue answers nothing in time.
-    collapses: bool,
+    overload: Overload,
     /// The rates of a walk in which only limiters hold requests back.
     unlimited: Option<Rates>,
     stations: Vec<Station>,
@@ -84,23 +95,40 @@ struct Walk<'a> {
 }
 
 pub(super) fn walk(model: &Model, state: State, load: f64, healthy: Option<&Served>) -> Served {
-    let (mut out, has_collapsed) = Walk::new(model, &state, load, healthy, true).run();
-    if has_collapsed {
-        let (mild, _) = Walk::new(model, &state, load, healthy, false).run();
-        out.requests.iter_mut().zip(mild.requests).for_each(|(own, mild)| own.good = own.good.max(mild.good));
+    let (mut out, has_collapsed) = Walk::new(model, &state, load, healthy, Overload::Collapses).run();
+    let is_overloaded = out.limits.iter().any(|limit| matches!(limit.cause, Cause::Capacity { .. }));
+    // The queue of an overloaded part fills the threads in front of it, which then keep that queue short.
+    let has_threads = is_overloaded && model.parts.iter().flat_map(|part| &part.gates).any(Gate::counts_time);
+    if has_collapsed || has_threads {
+        let overload = if has_threads { Overload::Rejects } else { Overload::Queues };
+        let mild = walk_once(model, &state, load, healthy, overload);
+        for (own, mild) in out.requests.iter_mut().zip(mild.requests) {
+            own.good = own.good.max(mild.good);
+        }
     }
     Served { state, ..out }
 }
 
+/// The same with one reading of an overload. The result lacks its state.
+pub(super) fn walk_once(
+    model: &Model,
+    state: &State,
+    load: f64,
+    healthy: Option<&Served>,
+    overload: Overload,
+) -> Served {
+    Walk::new(model, state, load, healthy, overload).run().0
+}
+
 impl<'a> Walk<'a> {
-    fn new(model: &'a Model, state: &'a State, load: f64, healthy: Option<&'a Served>, collapses: bool) -> Self {
+    fn new(model: &'a Model, state: &'a State, load: f64, healthy: Option<&'a Served>, overload: Overload) -> Self {
         let (parts, edges, sources) = (model.parts.len(), model.links.len(), model.sources.len());
         Self {
             model,
             state,
             load,
             healthy,
-            collapses,
+            overload,
             unlimited: None,
             stations: vec![Station { good: 1.0, running: 1.0, ..Station::default() }; parts],
             traffic: vec![Traffic::default(); edges],
@@ -136,75 +164,12 @@ impl<'a> Walk<'a> {
         }
         self.blame_callees(&causes);
         self.drop_symptoms(causes);
-        self.mark_retries(&first_attempts.unwrap_or_default());
+        let first_attempts = first_attempts.unwrap_or_default();
+        self.mark_retries(&first_attempts);
+        self.deepen_stalls(&first_attempts);
+        self.rewind_stalls(&first_attempts);
         self.note_backlogs();
         (self.out, self.stations.iter().any(|station| station.is_collapsed))
-    }
-
-    /// The pool of an edge that users need, if it is too small for calls which all end after `ms`.
-    fn full_pool(&self, edge: usize, ms: f64) -> Option<Limit> {
-        let (link, per_s) = (&self.model.links[edge], self.traffic[edge].per_s);
-        let part = link.edge.from;
-        let is_needed = self.model.is_needed[part] && link.edge.kind == EdgeKind::Waits && !link.policy.is_optional;
-        let gate = *link.policy.gates.iter().find(|gate| gate.unit == Unit::Pool && is_needed && ms.is_finite())?;
-        let passage = gate.pass(per_s, ms, self.stations[part].running / self.model.imbalance(part), 1.0);
-        let cause = Cause::Gate { gate, passage, per_s, ms, stall: None, is_moot: false };
-        let lost = 1.0 - passage.share;
-        exceeds(passage.need, passage.supply).then_some(Limit {
-            part,
-            edge: Some(edge),
-            cause,
-            lost,
-            calls: 1.0,
-            is_chance: false,
-            is_needed,
-        })
-    }
-
-    /// The callers of a full pool fill their own, until that pool gets no more requests. It is still the cause.
-    fn blame_pool(&mut self) {
-        let Some(pool) = self.first_full else { return };
-        let limits = &mut self.out.limits;
-        let is_hidden = limits.iter().all(|limit| (limit.part, limit.edge) != (pool.part, pool.edge));
-        let has_no_stall = self.state.conditions.iter().all(|condition| condition.slow.is_none());
-        if is_hidden && has_no_stall && limits.iter().any(Limit::waits_for_ever) {
-            limits.retain(|limit| limit.edge.is_none() || !limit.waits_for_ever());
-            limits.insert(0, pool);
-        }
-    }
-
-    /// The pools in front of an overloaded part are full because their calls queue there, whatever their size.
-    fn blame_callees(&mut self, causes: &[Limit]) {
-        let (links, limits) = (&self.model.links, &mut self.out.limits);
-        for cause in causes.iter().filter(|limit| matches!(limit.cause, Cause::Capacity { .. })) {
-            let is_symptom = |limit: &Limit| {
-                limit.is_full_pool() && limit.edge.is_some_and(|edge| links[edge].edge.to == cause.part)
-            };
-            if limits.iter().any(is_symptom) {
-                limits.retain(|limit| {
-                    !is_symptom(limit) && (limit.part != cause.part || !matches!(limit.cause, Cause::Capacity { .. }))
-                });
-                limits.insert(0, *cause);
-            }
-        }
-    }
-
-    /// `first_attempts` has the load of each part in the first pass.
-    fn mark_retries(&mut self, first_attempts: &[f64]) {
-        let is_retried = self.attempts.iter().flatten().any(|attempts| *attempts > 1.001);
-        for limit in &mut self.out.limits {
-            if let Cause::Capacity { per_s, has_retries, .. } = &mut limit.cause {
-                *has_retries = is_retried && *per_s > 1.001 * first_attempts[limit.part];
-            }
-        }
-    }
-
-    /// The retries against a part that is overloaded without them overload other parts too. Only the first is a cause.
-    fn drop_symptoms(&mut self, causes: Vec<Limit>) {
-        if causes.iter().any(|limit| limit.is_needed && !limit.is_controlled()) {
-            self.out.limits.retain(|limit| !limit.is_of_rate());
-            self.out.limits.splice(..0, causes);
-        }
     }
 
     fn note(&mut self, part: usize, edge: Option<usize>, lost: f64, is_chance: bool, cause: Cause) {
@@ -216,7 +181,7 @@ impl<'a> Walk<'a> {
                 .iter()
                 .flat_map(|edge| self.model.sources.iter().map(|own| own.uses[*edge].warm))
                 .fold(1.0, f64::max);
-            self.out.limits.push(Limit { part, edge, cause, lost, calls, is_chance, is_needed });
+            self.out.limits.push(Limit { part, edge, cause, lost, calls, is_chance, is_needed, behind: None });
         }
     }
 
@@ -400,15 +365,17 @@ impl<'a> Walk<'a> {
             // Each request that is shed takes its part of the capacity too.
             let useful = ((1.0 - utilisation * part.reject_cost) / (1.0 - part.reject_cost).max(1e-9))
                 .clamp(0.0, 1.0 - part.reserve);
-            (station.processed, station.wait_ms) =
-                (useful / utilisation, if longest.is_finite() { longest } else { 0.0 });
-            station.is_collapsed = self.collapses && longest.is_infinite();
+            (station.processed, station.wait_ms) = (
+                useful / utilisation,
+                if longest.is_finite() && self.overload != Overload::Rejects { longest } else { 0.0 },
+            );
+            station.is_collapsed = self.overload == Overload::Collapses && longest.is_infinite();
             let (lost, cause) = (
                 1.0 - station.processed,
                 Cause::Capacity { per_s, utilisation, is_bounded: longest.is_finite(), has_retries: false },
             );
             self.note(i, None, lost, false, cause);
-        } else if work_ms > 0.0 && per_s > 0.0 {
+        } else if work_ms > 0.0 && per_s > 0.0 && self.overload != Overload::Rejects {
             // The approximation of Sakasegawa for M/M/c.
             let servers = (capacity * work_ms / 1000.0 / (part.lanes * left).max(1.0)).max(1.0);
             let busy = work_ms / (servers * (1.0 - utilisation).max(1e-3));

@@ -54,6 +54,7 @@ impl Walk<'_> {
                 good,
                 least_good: good,
                 stalled: (stall.share, stall.ms + called.reply.ms),
+                stall_ms: stall.ms,
                 stalled_good: stall.good,
             });
         }

@@ -70,7 +70,7 @@ impl Flow<'_> {
             field,
             need: Some(most),
             has: Some(room),
-            because: format!("{} messages do not fit", number(most - room)),
+            because: phrase!("{} messages do not fit", number(most - room)),
             ..row
         })
     }
@@ -80,18 +80,18 @@ impl Flow<'_> {
         let scaling = self.cases.w.service_at(self.consumer).and_then(|s| s.scale_out(&mut Provenance::new()));
         let (grown, delay_ms) = scaling.unwrap_or((1.0, 0.0));
         let [first, slots] = [1.0, grown].map(|grown| drain::slots(self.cases, self.consumer, self.q, grown));
-        let backlog = count(number(messages), "message");
+        let backlog = Phrase::from(count(number(messages), "message"));
         let Some((first, slots)) = first.zip(slots) else {
-            let row = self.delay(Subject::BurstWait, None, format!("{backlog} x {}", time(ms)));
+            let row = self.delay(Subject::BurstWait, None, phrase!("{backlog} x {}", time(ms)));
             return Row { doubt: Some(self.q.at.field("consumers")), ..row };
         };
         let (after, sum) = match self.behind.filter(|(most, _)| 1000.0 * slots / ms > *most) {
-            Some((most, row)) => (most, format!("{backlog} / the {} that {}", rate(most), allows(row))),
-            None => (1000.0 * slots / ms, format!("{backlog} x {} / {}", time(ms), count(number(slots), "worker"))),
+            Some((most, row)) => (most, phrase!("{backlog} / the {} that {}", rate(most), allows(row))),
+            None => (1000.0 * slots / ms, phrase!("{backlog} x {} / {}", time(ms), count(number(slots), "worker"))),
         };
         let ramp = Ramp { before: after.min(1000.0 * first / ms), after, delay_s: delay_ms / 1000.0 };
         let early = exceeds(after, ramp.before)
-            .then(|| format!(", with only {} in the first {}", count(number(first), "worker"), time(delay_ms)));
+            .then(|| phrase!(", with only {} in the first {}", count(number(first), "worker"), time(delay_ms)));
         let because = sum + &early.unwrap_or_default();
         Row { doubt: None, ..self.delay(Subject::BurstWait, Some(ramp.longest_wait(messages, f64::INFINITY)), because) }
     }
@@ -137,7 +137,7 @@ impl Flow<'_> {
     }
 
     /// The end of the largest backlog of a burst, in words.
-    fn end_of(&self, messages: f64, surge: Option<(f64, f64)>) -> Option<String> {
+    fn end_of(&self, messages: f64, surge: Option<(f64, f64)>) -> Option<Phrase> {
         let Some(([all, slowest], (per_s, seconds))) = self.ramps().zip(surge) else {
             return self.drain([messages; 2]);
         };
@@ -147,7 +147,7 @@ impl Flow<'_> {
         }
         (messages > 0.0).then(|| {
             let ms = 1000.0 * messages / spare;
-            format!("{} messages then drain in {}, with {} to spare", number(messages), time(ms), rate(spare))
+            phrase!("{} messages then drain in {}, with {} to spare", number(messages), time(ms), rate(spare))
         })
     }
 
@@ -157,13 +157,13 @@ impl Flow<'_> {
         }
         let ramp = self.ramps().map(|[_, slowest]| slowest);
         let (all, per_s) = surge.map_or((messages, f64::INFINITY), |(per_s, seconds)| (per_s * seconds, per_s));
-        let backlog = count(number(messages), "message");
-        let arrivals = surge.map(|(per_s, seconds)| format!("{} for {}", rate(per_s), time(1000.0 * seconds)));
+        let backlog = Phrase::from(count(number(messages), "message"));
+        let arrivals = surge.map(|(per_s, seconds)| phrase!("{} for {}", rate(per_s), time(1000.0 * seconds)));
         // Only the partition of such a key may fall behind, so the backlog is not that of all.
         let has_hot_key = super::Partitions::of(self.cases, self.part, self.q).is_some_and(|own| own.hot > 0.0);
         let because = match (ramp, arrivals) {
             (None, _) => backlog,
-            (Some(Ramp { before, after, delay_s }), arrivals) if exceeds(after, before) => format!(
+            (Some(Ramp { before, after, delay_s }), arrivals) if exceeds(after, before) => phrase!(
                 "{} against {} that autoscaling raises to {} after {}",
                 arrivals.unwrap_or(backlog),
                 rate(before),
@@ -171,14 +171,14 @@ impl Flow<'_> {
                 time(1000.0 * delay_s)
             ),
             (Some(ramp), Some(arrivals)) if self.busiest.is_some() || has_hot_key || messages == 0.0 => {
-                format!("{arrivals} against {}", rate(ramp.after))
+                phrase!("{arrivals} against {}", rate(ramp.after))
             }
-            (Some(ramp), _) => format!("{backlog} / {}", rate(ramp.after)),
+            (Some(ramp), _) => phrase!("{backlog} / {}", rate(ramp.after)),
         };
         let row = self.delay(Subject::BurstWait, ramp.map(|ramp| ramp.longest_wait(all, per_s)), because);
-        let full = self.busiest.map(|_| "the busiest instance is full at that rate".to_owned());
+        let full = self.busiest.map(|_| phrase!("the busiest instance is full at that rate"));
         let source = self.passed_on.filter(|_| self.left_over() == Some(messages)).and_then(|earlier| {
-            Some(format!("{} passes on its bulk work at {}", earlier.queue.id?, rate(earlier.per_s)))
+            Some(phrase!("{} passes on its bulk work at {}", earlier.queue.id?, rate(earlier.per_s)))
         });
         let remarks = source.into_iter().chain(full).chain(self.end_of(messages, surge)).collect_vec();
         let missed = ramp.zip(row.has).filter(|_| row.is_exceeded());
@@ -189,7 +189,10 @@ impl Flow<'_> {
         // Other workloads are held up for as long, but send no more than usual.
         let is_alone = self.cases.workloads(self.part).count() == 1;
         let burst_ms = surge.filter(|_| is_even).map(|(per_s, seconds)| {
-            1000.0 * seconds * if is_alone && self.mean > 0.0 { per_s / self.mean } else { 1.0 }
+            let during = seconds * if is_alone && self.mean > 0.0 { per_s / self.mean } else { 1.0 };
+            // Messages are late until the backlog is gone, also those after the burst.
+            let spare = self.done.map(|done| done - self.mean).filter(|spare| *spare > 0.0);
+            1000.0 * (during + spare.map_or(0.0, |spare| messages / spare))
         });
         Row { remarks, needed_rate, burst_ms, runs_out_at, doubt: self.unstated_rate().or(row.doubt), ..row }
     }

@@ -45,12 +45,35 @@ pub(crate) struct Outflow {
     bulk: f64,
 }
 
+/// The load on a part behind a queue while its consumers work off bulk work.
+pub(super) struct BulkLoad {
+    queue: Id,
+    part: usize,
+    /// The multiple of its usual peak.
+    times: f64,
+    /// The rate of the consumers.
+    per_s: f64,
+}
+
+impl BulkLoad {
+    /// A stated limit slows the consumers down instead, which the wait behind the bulk work shows.
+    pub fn raise(&self, by_part: &mut [Vec<Row>]) {
+        for row in by_part[self.part].iter_mut().filter(|row| row.resource == Resource::Requests && row.has.is_none()) {
+            let Some(need) = row.usual.map(|usual| usual * self.times) else { continue };
+            if Some(need) > row.need {
+                row.need = Some(need);
+                row.because = phrase!("while the bulk work of {} drains at {}", self.queue, rate(self.per_s));
+            }
+        }
+    }
+}
+
 /// "the threads of worker allow", for the part or the gate that a row is about.
-fn allows(row: &Row) -> String {
+fn allows(row: &Row) -> Phrase {
     match row.subject {
-        Subject::Gate { noun, .. } if noun.ends_with('s') => format!("the {noun} of {} allow", row.name()),
-        Subject::Gate { noun, .. } => format!("the {noun} of {} allows", row.name()),
-        _ => format!("{} allows", row.name()),
+        Subject::Gate { noun, .. } if noun.ends_with('s') => phrase!("the {noun} of {} allow", row.name()),
+        Subject::Gate { noun, .. } => phrase!("the {noun} of {} allows", row.name()),
+        _ => phrase!("{} allows", row.name()),
     }
 }
 
@@ -100,15 +123,27 @@ impl<'a> Flow<'a> {
         Some(Outflow { queue: self.q.at, per_s, bulk: own.max(passed_on) })
     }
 
+    pub fn bulk_loads(&self) -> Vec<BulkLoad> {
+        let Some(outflow) = self.outflow().filter(|own| own.bulk > 0.0 && self.peak > 0.0) else { return Vec::new() };
+        let mut all = Vec::new();
+        for (part, share) in drain::shares(self.cases, self.part).into_iter().enumerate() {
+            if part != self.consumer && share > 0.0 {
+                let times = 1.0 + share * (outflow.per_s / self.peak - 1.0);
+                all.push(BulkLoad { queue: *self.q.id, part, times, per_s: outflow.per_s });
+            }
+        }
+        all
+    }
+
     /// A provider that the consumers exceed while they work off a backlog, with a remark for its row.
-    pub fn overrun(&self) -> Option<(usize, String)> {
+    pub fn overrun(&self) -> Option<(usize, Phrase)> {
         let ((most, row), consumed, cases) = (self.behind?, self.consumed?, self.cases);
         let part = cases.w.network().part(&row.at).filter(|_| row.is_of_provider() && exceeds(consumed, most))?;
         let edges = cases.incoming[part].iter().flat_map(|edge| cases.model.gates_of_edge(*edge));
         let is_limited = edges.chain(cases.model.gates(self.consumer)).any(Gate::is_rate_limiter);
         let (name, consumed, most) = (self.q.id, rate(consumed), rate(most));
         (!is_limited)
-            .then(|| (part, format!("a backlog of {name} leaves at {consumed}; limit its consumers to {most}")))
+            .then(|| (part, phrase!("a backlog of {name} leaves at {consumed}; limit its consumers to {most}")))
     }
 
     pub fn rows(&self) -> Vec<Row> {
@@ -128,7 +163,7 @@ impl<'a> Flow<'a> {
     }
 
     /// The same row against the objective on the age of messages, or else against their retention.
-    fn delay(&self, subject: Subject, ms: Option<f64>, because: String) -> Row {
+    fn delay(&self, subject: Subject, ms: Option<f64>, because: Phrase) -> Row {
         let target = self.cases.freshness(self.part).map(|(slo, ms)| (ms, slo.at.field("threshold")));
         let kept = self.q.retention().and_then(|known| Some((known.value?.get(), known.at)));
         let has = target.into_iter().chain(kept).min_by(|a, b| a.0.total_cmp(&b.0));
@@ -145,7 +180,7 @@ impl<'a> Flow<'a> {
         let is_of_topic = self.q.topic().is_some_and(|d| d.partitioning().stated().shards().is_some());
         let own = Partitions::of(self.cases, self.part, self.q).filter(|own| own.hot > 0.0 && !is_of_topic)?;
         let (need, times) = (self.peak * own.share(1.0), own.share(1.0) * own.count);
-        let because = format!(
+        let because = phrase!(
             "{} of one key + {} / {}",
             rate(self.peak * own.hot),
             rate(self.peak * (1.0 - own.hot)),
@@ -155,7 +190,7 @@ impl<'a> Flow<'a> {
             usual: Some(need),
             need: Some(need),
             because,
-            remarks: vec![format!("{} times the mean", number(rounded(times, 2)))],
+            remarks: vec![phrase!("{} times the mean", number(rounded(times, 2)))],
             is_risk: exceeds(times, HOT) && self.consumed.is_none(),
             ..self.row(Resource::Partition, Subject::Busiest("partition"), Measure::Rate, self.q.at.field("rate_out"))
         })
@@ -167,41 +202,41 @@ impl<'a> Flow<'a> {
     }
 
     /// The time until a backlog is gone, in words. `uneven` is its size if all instances were like the busiest.
-    fn drain(&self, [messages, uneven]: [f64; 2]) -> Option<String> {
+    fn drain(&self, [messages, uneven]: [f64; 2]) -> Option<Phrase> {
         let taken = |messages: f64, per_s: f64| {
             let ms = 1000.0 * messages / (per_s - self.mean);
             if ms < HOUR_MS { roughly(ms) } else { show_ms(ms) }
         };
         let Some(done) = self.done else {
             return exceeds(self.peak, self.mean)
-                .then(|| format!("it drains in {} if the consumers handle the peak", taken(messages, self.peak)));
+                .then(|| phrase!("it drains in {} if the consumers handle the peak", taken(messages, self.peak)));
         };
         let lower = self.behind.filter(|(most, _)| self.consumed.is_none_or(|own| exceeds(own, *most)));
         let limit = lower.map(|(_, row)| {
             let own = self
                 .consumed
-                .map_or_else(String::new, |own| format!(" of the {} that the consumers can process", rate(own)));
-            format!(", because {} {}{own}", allows(row), rate(done).replace('/', " messages/"))
+                .map_or_else(Phrase::new, |own| phrase!(" of the {} that the consumers can process", rate(own)));
+            phrase!(", because {} {}{own}", allows(row), rate(done).replace('/', " messages/"))
         });
         Some(if exceeds(done, self.mean) {
             let best = if self.consumed.is_none() { " at best," } else { "" };
-            let later = self.busiest.map_or_else(String::new, |own| {
+            let later = self.busiest.map_or_else(Phrase::new, |own| {
                 let time =
-                    if exceeds(own, self.mean) { format!("in {}", taken(uneven, own)) } else { "never".to_owned() };
-                format!(", but {time} at the busiest instance")
+                    if exceeds(own, self.mean) { phrase!("in {}", taken(uneven, own)) } else { phrase!("never") };
+                phrase!(", but {time} at the busiest instance")
             });
             let (time, spare, limit) = (taken(messages, done), rate(done - self.mean), limit.unwrap_or_default());
             let when = if exceeds(self.peak, self.mean) { "at the mean rate " } else { "" };
             let scaled = if self.unscaled.is_some() { " after autoscaling" } else { "" };
-            format!("{when}it drains in {time}{best} with {spare} to spare{scaled}{limit}{later}")
+            phrase!("{when}it drains in {time}{best} with {spare} to spare{scaled}{limit}{later}")
         } else if done <= 0.0
             && let Some((_, shared)) = lower
         {
-            format!("it does not drain while other requests take all that {}", allows(shared))
+            phrase!("it does not drain while other requests take all that {}", allows(shared))
         } else {
-            format!(
+            phrase!(
                 "it never drains{}",
-                limit.unwrap_or_else(|| format!(", because the consumers process {}", rate(done)))
+                limit.unwrap_or_else(|| phrase!(", because the consumers process {}", rate(done)))
             )
         })
     }
@@ -253,7 +288,7 @@ impl<'a> Flow<'a> {
         let bound = self.q.time_to_fill(&mut row.trace).map(|(ms, usual)| ms * usual / 1000.0);
         let disk = self.on_disk(&mut row.trace).filter(|(most, ..)| bound.is_none_or(|bound| *most < bound));
         let Some((most, at, text)) = disk else { return bound.map(|most| (most, self.q.at.field("bound"))) };
-        row.remarks.push(text);
+        row.remarks.push(text.into());
         Some((most, at))
     }
 
@@ -276,19 +311,19 @@ impl<'a> Flow<'a> {
             has.filter(|(messages, _)| need > *messages || self.done.is_none_or(|done| !exceeds(self.mean, done)));
         let average = self.mean * ms / 1000.0;
         let is_tight = |(most, _): &(f64, FieldRef)| exceeds(self.peak * ms / 1000.0, *most) && average <= *most;
-        row.remarks.splice(..0, exceeds(need, average).then(|| format!("{} on average", number(average))));
+        row.remarks.splice(..0, exceeds(need, average).then(|| phrase!("{} on average", number(average))));
         row.remarks.extend(
             full.filter(is_tight)
-                .map(|(messages, _)| format!("at the peak it is full in {}", roughly(1000.0 * messages / self.peak))),
+                .map(|(messages, _)| phrase!("at the peak it is full in {}", roughly(1000.0 * messages / self.peak))),
         );
         row.remarks.extend(self.drain([need; 2]));
-        row.remarks.extend(kept.map(|(_, ms)| format!("messages are kept for {}", show_ms(ms))));
+        row.remarks.extend(kept.map(|(_, ms)| phrase!("messages are kept for {}", show_ms(ms))));
         let is_averaged = cases.unstated_mean(self.part).is_none();
         Some(Row {
             need: Some(need),
             has: has.map(|(messages, _)| messages),
             field: has.map_or(row.field, |(_, at)| at),
-            because: format!("while {down} is down, {sum}"),
+            because: phrase!("while {down} is down, {sum}"),
             failure: stated.map(|(_, at, _)| at),
             drains_in: Some(self.done.unwrap_or(self.peak))
                 .filter(|per_s| exceeds(*per_s, self.mean) && self.busiest.is_none())
@@ -305,7 +340,7 @@ impl<'a> Flow<'a> {
         let longer = self.q.outages().into_iter().filter(|own| own.of_dependency && tried < own.ms);
         let outage = longer.max_by(|a, b| a.ms.total_cmp(&b.ms))?;
         let (messages, sum) = self.arrivals(outage.ms - tried, PEAK_MS);
-        let because = format!(
+        let because = phrase!(
             "while {} is down for {}, a message uses up its deliveries in {}: up to {sum} = {} to replay",
             outage.of,
             time(outage.ms),
@@ -332,7 +367,7 @@ impl<'a> Flow<'a> {
             .filter(|own| own.count > 1.0)
             .map_or(1.0 / instances, |own| (1.0 - own.hot) * (own.count / instances).floor().max(1.0) / own.count);
         let per_s = Some(self.mean * share).filter(|per_s| *per_s > 0.0)?;
-        let because = format!("{} messages / {} of one instance, unless it sends earlier", number(size), rate(per_s));
+        let because = phrase!("{} messages / {} of one instance, unless it sends earlier", number(size), rate(per_s));
         let row = self.delay(Subject::BatchWait, Some(1000.0 * size / per_s), because);
         Some(Row { weight: Weight::Advice, doubt: cases.unstated_mean(self.part), ..row })
     }
@@ -351,9 +386,9 @@ impl<'a> Flow<'a> {
             Some(Row {
                 need: Some(1000.0 * items / (done - self.mean)),
                 has: kept.map(|(_, ms)| ms),
-                because: format!("{} items / {} that the consumers have spare", number(items), rate(done - self.mean)),
+                because: phrase!("{} items / {} that the consumers have spare", number(items), rate(done - self.mean)),
                 remarks: Vec::from_iter(
-                    kept.map(|(_, ms)| format!("{} keeps its messages for {}", self.q.id, show_ms(ms))),
+                    kept.map(|(_, ms)| phrase!("{} keeps its messages for {}", self.q.id, show_ms(ms))),
                 ),
                 weight: Weight::Advice,
                 doubt: self.unstated_rate(),

@@ -13,7 +13,7 @@ pub(super) fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             let pairs = s.at.field("alert_pairs");
             let both = [(&pairs, Shown::Ms(short.get())), (&pairs, Shown::Ms(long.get()))];
             report(rule, &pairs, both, out, |finding| {
-                let finding = finding.says(format!(
+                let finding = finding.says(phrase!(
                     "{}: the short window of alert pair {} ({short}) is not shorter than its long window ({long})",
                     s.id,
                     i + 1

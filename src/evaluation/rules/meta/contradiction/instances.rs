@@ -10,7 +10,7 @@ pub(super) fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>)
     let both = [(&at, Shown::Count(most)), (&s.at.field("replicas"), Shown::Count(now))];
     report(rule, &at, both, out, |finding| {
         let edits = vec![set(&s.at, "max_replicas", whole(now))];
-        let finding = finding.says(format!("{} runs {now} instances, but may scale to at most {most}", s.id));
+        let finding = finding.says(phrase!("{} runs {now} instances, but may scale to at most {most}", s.id));
         finding.fix(0, format!("allow {now} instances"), edits)
     });
 }

@@ -14,7 +14,7 @@ pub(super) fn percentiles(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Ou
     let both = [(&at, Shown::Ms(slow.get())), (&s.at.field(low), Shown::Ms(fast.get()))];
     report(rule, &at, both, out, |finding| {
         let name = |field: &'static str| field.trim_start_matches("latency.");
-        finding.says(format!("{}: the {} ({fast}) exceeds the {} ({slow})", s.id, name(low), name(high))).fix(
+        finding.says(phrase!("{}: the {} ({fast}) exceeds the {} ({slow})", s.id, name(low), name(high))).fix(
             0,
             "swap them",
             vec![set(&s.at, low, slow.to_string()), set(&s.at, high, fast.to_string())],
@@ -57,8 +57,8 @@ pub(super) fn below_callee(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<
     report(rule, &c.at, both, out, |finding| {
         let least = exact_span(longest);
         finding
-            .says(format!("{} has a p99 of {own}, but waits for {}, whose p99 is {below}", caller.id, callee.id))
-            .fix(0, format!("p99 = {least} for {}", caller.id), vec![set(&caller.at, "latency.p99", least.to_string())])
+            .says(phrase!("{} has a p99 of {own}, but waits for {}, whose p99 is {below}", caller.id, callee.id))
+            .fix(0, phrase!("p99 = {least} for {}", caller.id), vec![set(&caller.at, "latency.p99", least.to_string())])
             .advise("state why most requests do not wait: a cache, fewer calls per request, or a fallback")
     });
 }

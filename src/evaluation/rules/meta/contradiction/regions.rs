@@ -13,9 +13,9 @@ pub(super) fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         report(rule, &allow, [(&allow, name()), (&deny, name())], out, |finding| {
             let left = residency.allow.elements().filter(|r| r.id != *region).map(|r| Value::from(r.to_string()));
             let edits = vec![set(&d.at, "residency.allow", Value::Array(left.collect_vec()))];
-            finding.says(format!("{}: region {region} is both allowed and denied", d.id)).fix(
+            finding.says(phrase!("{}: region {region} is both allowed and denied", d.id)).fix(
                 0,
-                format!("remove {region} from the allowed regions"),
+                phrase!("remove {region} from the allowed regions"),
                 edits,
             )
         });

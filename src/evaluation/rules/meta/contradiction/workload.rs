@@ -17,7 +17,7 @@ pub(super) fn rates(rule: &'static Rule, x: &WorkloadView<'_>, out: &mut Out<'_>
     report(rule, &at, both, out, |finding| {
         let usual = Rate::natural(3.0 * avg.get());
         let edits = vec![set(&x.at, "rate_peak", usual.to_string())];
-        finding.says(format!("{}: the average rate ({avg}) exceeds the peak rate ({peak})", x.id)).fix(
+        finding.says(phrase!("{}: the average rate ({avg}) exceeds the peak rate ({peak})", x.id)).fix(
             0,
             format!("use a peak rate of {usual}, three times the average"),
             edits,
@@ -52,7 +52,7 @@ pub(super) fn mix(rule: &'static Rule, w: &System<'_>, x: &WorkloadView<'_>, out
         let percent = |x: f64| format!("{}%", show_short(100.0 * x));
         let mix = table([("read", percent(reads)), ("write", percent(writes))]);
         finding
-            .says(format!(
+            .says(phrase!(
                 "{}: the mix has {} reads, but the operations of {} have {}",
                 x.id,
                 percent(mixed),
@@ -85,10 +85,10 @@ pub(super) fn datasets(rule: &'static Rule, w: &System<'_>, x: &WorkloadView<'_>
         out.report(rule, &[&field], t, |finding| {
             let held = vec![Edit::append(entry.at.field("datasets").to_string(), d.id.to_string())];
             finding
-                .says(format!("{} uses {}, but no service reachable from {} reads or writes it", x.id, d.id, entry.id))
+                .says(phrase!("{} uses {}, but no service reachable from {} reads or writes it", x.id, d.id, entry.id))
                 .because(field)
                 .because(entry.at.field("datasets"))
-                .fix(0, format!("add {} to the datasets of {}", d.id, entry.id), held)
+                .fix(0, phrase!("add {} to the datasets of {}", d.id, entry.id), held)
                 .advise("add the missing call")
         });
         return;

@@ -199,12 +199,12 @@ impl ReplicationView<'_> {
         })
     }
 
-    /// Whether `n` alone gives the size of a group that is known to use consensus.
+    /// Whether `n` alone gives the size of a group that is known to use consensus, or that has a single replica.
     fn is_counted_by_n(&self) -> bool {
         let voters = self.at.field("replication.voters");
         self.raw.n.is_some_and(|n| n > self.raw.witnesses.unwrap_or(0))
             && self.raw.voters.is_none()
-            && self.scheme().stated()
+            && (self.scheme().stated() || self.raw.n == Some(1))
             && self.system().set_aside(&voters).is_none()
     }
 
@@ -227,7 +227,9 @@ impl ReplicationView<'_> {
     /// Whether the brief describes it. A product alone says how a dataset would be replicated, but not that it is.
     pub(crate) fn is_described(&self) -> bool {
         let scheme = self.scheme();
+        // A single replica behaves alike under any scheme.
         scheme.origin == Origin::Stated
+            || self.raw.n == Some(1)
             || scheme.stated()
                 && (scheme.value == Some(Scheme::ExternalManaged) || self.n().stated() || self.placement().stated())
     }

@@ -1,0 +1,181 @@
+//! The values that a row of the table of failures takes for granted, and that the brief does not state.
+
+use crate::evaluation::numbers::outcome::{Event, Lost};
+use crate::evaluation::numbers::prelude::*;
+use crate::evaluation::numbers::served::{Cause, Model, Served, Unit, World};
+
+/// The most names of one clause.
+const NAMED: usize = 3;
+
+/// Another ordinary value in its place would change the row.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub(crate) enum Assumption {
+    /// A service or a dataset runs only in the first region.
+    FirstRegion(FieldRef),
+    /// A dataset has the replicas that it needs in the zone that is lost.
+    InLostZone(FieldRef),
+    /// A cache without a hit ratio answers nothing.
+    EmptyCache(FieldRef),
+    /// A call that times out is made once.
+    OneAttempt(FieldRef),
+    /// The client of a call does not retry, although the author is unsure of that.
+    NoHiddenRetries(FieldRef),
+    /// The timeout of a call includes its wait for a full pool.
+    TimedPoolWait(FieldRef),
+}
+
+impl Assumption {
+    /// The field that would settle it.
+    pub fn field(self) -> FieldRef {
+        match self {
+            Self::FirstRegion(part) if part.kind == "service" => part.field("placement"),
+            Self::FirstRegion(dataset) | Self::InLostZone(dataset) => dataset.field("replication.placement"),
+            Self::EmptyCache(cache) => cache.field("hit_ratio"),
+            Self::OneAttempt(call) => call.field("attempts"),
+            Self::NoHiddenRetries(call) => call.field("hidden_retries"),
+            Self::TimedPoolWait(call) => call.field("max_pending"),
+        }
+    }
+}
+
+/// The assumptions of a row, by the cell that they decide.
+#[derive(Default)]
+pub(super) struct Assumed {
+    pub users: Vec<Assumption>,
+    pub data: Vec<Assumption>,
+}
+
+pub(super) fn assumed(w: &System<'_>, world: &World, result: &Served) -> Assumed {
+    let mut all = indexmap::IndexSet::new();
+    all.extend(places(w, world, result));
+    all.extend(calls(w, world, result));
+    // If a stated place loses a part that every request needs, the places of the others decide only about their data.
+    let are_doomed = !result.requests.is_empty() && result.requests.iter().all(|own| result.is_doomed(w, own));
+    let is_placed = |part: &usize| {
+        let at = w.network().parts[Model::of(w).holder(*part).unwrap_or(*part)];
+        !all.contains(&Assumption::FirstRegion(at)) && !all.contains(&Assumption::InLostZone(at))
+    };
+    if !are_doomed || !result.fatal_parts(w).iter().any(is_placed) {
+        return Assumed { users: all.into_iter().collect_vec(), data: Vec::new() };
+    }
+    let mut assumed = Assumed::default();
+    for own in all {
+        match own {
+            Assumption::FirstRegion(part) | Assumption::InLostZone(part) => {
+                if part.kind == "dataset" && w.dataset(part.name()).is_some_and(|d| !d.is_cache() || d.is_broker()) {
+                    assumed.data.push(own);
+                }
+            }
+            _ => assumed.users.push(own),
+        }
+    }
+    assumed
+}
+
+fn places(w: &System<'_>, world: &World, result: &Served) -> Vec<Assumption> {
+    let model = Model::of(w);
+    let is_of_region = world.events.iter().any(|(event, _)| event.is_of_region());
+    let has_choice = is_of_region && w.stated().region().len() > 1;
+    let mut all = Vec::new();
+    for (part, s) in w.services().enumerate() {
+        let placement = s.placement();
+        if has_choice && model.is_needed[part] && placement.value.is_some() && !placement.stated() {
+            all.push(Assumption::FirstRegion(s.at));
+        }
+    }
+    for struck in &result.state.datasets {
+        let Some(d) = w.dataset(model.at(struck.part).name()) else { continue };
+        let placement = d.replication().placement();
+        if placement.stated() {
+            continue;
+        }
+        let is_stopped = result.state.conditions[struck.part].stop.is_some() || struck.outcome.lost == Lost::All;
+        if has_choice && (placement.value.is_some() || is_stopped) {
+            all.push(Assumption::FirstRegion(d.at));
+        } else if !is_of_region && is_stopped && matches!(struck.event, Event::Places(_)) {
+            all.push(Assumption::InLostZone(d.at));
+        }
+    }
+    all
+}
+
+fn calls(w: &System<'_>, world: &World, result: &Served) -> Vec<Assumption> {
+    let is_of_zone = world
+        .events
+        .iter()
+        .any(|(event, _)| matches!(event, Event::Places(_) | Event::Partition(..)) && !event.is_of_region());
+    let (model, edges) = (Model::of(w), &w.network().edges);
+    let mut all = Vec::new();
+    // A second attempt would avoid the instances in a lost zone.
+    for (number, edge) in edges.iter().enumerate() {
+        let Some(call) = edge.call.and_then(|number| w.call_at(number)) else { continue };
+        let left = result.state.conditions[edge.to].left;
+        let is_exposed = is_of_zone && model.is_needed[edge.to] && !model.is_optional(number);
+        if is_exposed && 0.0 < left && left < 1.0 && !call.attempts().stated() && !call.retries() {
+            all.push(Assumption::OneAttempt(call.at));
+        }
+    }
+    for failing in &result.failing_calls {
+        let edge = edges[failing.edge];
+        let Some(call) = edge.call.and_then(|number| w.call_at(number)) else { continue };
+        if !model.is_needed[edge.from] {
+            continue;
+        }
+        for cache in model.caches_of_edge(failing.edge) {
+            let is_measured = w.cache(model.at(*cache).name()).is_some_and(|own| own.stated().hit_ratio().is_some());
+            if !is_measured && result.state.conditions[*cache].stop.is_none() && result.good[edge.from] < 1.0 {
+                all.push(Assumption::EmptyCache(model.at(*cache)));
+            }
+        }
+        if failing.times_out && !call.attempts().stated() && !call.retries() {
+            all.push(Assumption::OneAttempt(call.at));
+        }
+        if *call.stated().hidden_retries() == Some(CallHiddenRetries::Unknown) && call.is_optional() {
+            all.push(Assumption::NoHiddenRetries(call.at));
+        }
+        let is_full = |limit: &crate::evaluation::numbers::served::Limit| {
+            let is_pool = matches!(limit.cause, Cause::Gate { gate, .. } if gate.unit == Unit::Pool);
+            is_pool && limit.edge == Some(failing.edge) && !limit.is_chance
+        };
+        // Otherwise no request is left to save.
+        let serves_some = result.good[edge.from] > 0.5;
+        if failing.times_out
+            && serves_some
+            && call.stated().max_pending().is_none()
+            && result.limits.iter().any(is_full)
+        {
+            all.push(Assumption::TimedPoolWait(call.at));
+        }
+    }
+    all
+}
+
+/// " (if api runs only in eu)", or nothing. The attempts apply to so many rows that a document states them once.
+pub(super) fn condition(w: &System<'_>, assumed: &[Assumption]) -> Phrase {
+    let mut in_first = Vec::new();
+    let mut in_lost = Vec::new();
+    let mut clauses = Vec::new();
+    for assumption in assumed {
+        match *assumption {
+            Assumption::FirstRegion(part) => in_first.push(part.name()),
+            Assumption::InLostZone(part) => in_lost.push(part.name()),
+            Assumption::EmptyCache(cache) => clauses.push(phrase!("the cache {} answers none of them", cache.name())),
+            Assumption::OneAttempt(_) => {}
+            Assumption::NoHiddenRetries(call) => clauses.push(phrase!("the client of {} does not retry", call.name())),
+            Assumption::TimedPoolWait(call) => {
+                clauses.push(phrase!("the timeout of {} includes the wait for its pool, which is full", call.name()));
+            }
+        }
+    }
+    for (names, place) in [(in_lost, Phrase::from("there")), (in_first, only_in_first_region(w))] {
+        if !names.is_empty() {
+            let run = crate::text::agree(names.len(), "runs", "run");
+            clauses.insert(0, phrase!("{} {run} {place}", Phrase::listed(names, NAMED)));
+        }
+    }
+    if clauses.is_empty() { Phrase::new() } else { phrase!(" (if {})", clauses.joined(", and if ")) }
+}
+
+fn only_in_first_region(w: &System<'_>) -> Phrase {
+    w.stated().region().keys().next().map(|region| phrase!("only in {region}")).unwrap_or_default()
+}

@@ -1,0 +1,106 @@
+//! The findings that report the harm in a row of the table of failures. "(risk 2)" and JSON both follow from these.
+
+use super::{Harm, Kind, Row};
+use crate::evaluation::assessment::risks::is_unsafe_repeat;
+use crate::evaluation::numbers::prelude::*;
+use crate::evaluation::rules::wording::deepest_call;
+use crate::evaluation::rules::{Concern, Finding, PromiseKind, Topic};
+
+impl Row {
+    pub fn shows_data_harm_of(&self, finding: &Finding, w: &System<'_>) -> bool {
+        if !self.effect.is_tolerated {
+            return false;
+        }
+        self.harms.iter().any(|harm| match harm {
+            Harm::Lost(at) => is_about(finding, at) && self.loses_data_by(finding, w),
+            // Replicas that lag are no cause where none is left.
+            Harm::LostAll(at) => {
+                let is_of_loss = matches!(finding.rule.topic, Topic::LostPlace | Topic::LostMachine);
+                is_about(finding, at)
+                    && self.loses_data_by(finding, w)
+                    && (is_of_loss || !failures_of(finding, w).is_empty())
+            }
+            Harm::Twice(at) => is_about(finding, at) && is_unsafe_repeat(finding),
+        })
+    }
+
+    fn loses_data_by(&self, finding: &Finding, w: &System<'_>) -> bool {
+        let is_of_loss = match finding.rule.topic {
+            Topic::LostPlace => true,
+            // Surviving the loss of a machine would not save the data of a lost region.
+            Topic::LostMachine => self.causes.iter().any(|(kind, _)| *kind != Kind::Region),
+            _ => false,
+        };
+        (is_of_loss || finding.rule.breaks.contains(&PromiseKind::NoLoss))
+            && self.causes.iter().any(|(kind, _)| bears_on(finding, *kind, w))
+    }
+
+    /// Whether the calls of a finding make users wait in this row.
+    fn waits_by(&self, finding: &Finding) -> bool {
+        let mut calls = finding.at.iter().filter(|at| at.kind == "call");
+        if finding.rule.topic == Topic::LongWait {
+            // A call that outlasts its caller wastes work, but users wait only for that caller.
+            return calls.count() == 1;
+        }
+        calls.all(|call| self.retried.contains(call))
+    }
+
+    pub fn shows_user_harm_of(&self, finding: &Finding, w: &System<'_>) -> bool {
+        self.causes.iter().any(|(kind, part)| match (kind, part) {
+            (Kind::Hangs, Some(part)) => self.waits_by(finding) && waits_for(finding, part, w),
+            (Kind::Machine, Some(part)) => {
+                self.effect.is_harmful && is_about(finding, part) && stops(finding) && bears_on(finding, *kind, w)
+            }
+            (Kind::Zone | Kind::Region, _) => {
+                let is_of_culprit = self.culprit.is_some_and(|culprit| is_about(finding, &culprit.part));
+                is_of_culprit
+                    && self.effect.is_tolerated
+                    && finding.rule.breaks.contains(&PromiseKind::of_failure(kind.mode()))
+                    && bears_on(finding, *kind, w)
+            }
+            _ => false,
+        })
+    }
+}
+
+fn is_about(finding: &Finding, entity: &FieldRef) -> bool {
+    finding.at.iter().any(|at| at.kind == entity.kind && at.id == entity.id)
+}
+
+/// Whether a finding is about the calls that wait for a part.
+fn waits_for(finding: &Finding, part: &FieldRef, w: &System<'_>) -> bool {
+    if !matches!(finding.rule.topic, Topic::RetryLoad | Topic::MultipliedRetries | Topic::LongWait) {
+        return false;
+    }
+    let Some(call) = deepest_call(&finding.at, w) else { return false };
+    // A stall holds the workers of a consumer, and so sends fewer calls.
+    if finding.rule.topic == Topic::RetryLoad && call.caller().is_none_or(|s| s.only_consumes()) {
+        return false;
+    }
+    call.callee().is_some_and(|callee| callee.at.id == part.id)
+}
+
+/// Whether a finding says that a part stops. A slow restore is about a failure that no row shows.
+fn stops(finding: &Finding) -> bool {
+    let is_of_restore = finding.trace.inputs.iter().any(|input| input.at.field == "backup.restore_time");
+    finding.rule.concern == Concern::Outage && !finding.rule.breaks.is_empty() && !is_of_restore
+}
+
+/// The kinds of the stated failures that a finding has read.
+fn failures_of(finding: &Finding, w: &System<'_>) -> Vec<PromiseKind> {
+    let mut kinds = Vec::new();
+    for at in finding.trace.inputs.iter().map(|input| &input.at).chain(&finding.paths) {
+        if at.kind == "failure"
+            && let Some(failure) = w.failure(at.name())
+        {
+            kinds.extend(failure.stated().mode().map(PromiseKind::of_failure));
+        }
+    }
+    kinds
+}
+
+/// A finding about the loss of a region says nothing about that of a zone or a machine.
+fn bears_on(finding: &Finding, kind: Kind, w: &System<'_>) -> bool {
+    let own = PromiseKind::of_failure(kind.mode());
+    !own.is_smaller_than(&failures_of(finding, w)) && !own.is_smaller_than(finding.rule.breaks)
+}
