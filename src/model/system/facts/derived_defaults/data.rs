@@ -199,12 +199,12 @@ impl ReplicationView<'_> {
         })
     }
 
-    /// Whether `n` alone gives the size of a group that is known to use consensus, or that has a single replica.
+    /// Whether `n` alone gives the size of a group that is known to use consensus.
     fn is_counted_by_n(&self) -> bool {
         let voters = self.at.field("replication.voters");
         self.raw.n.is_some_and(|n| n > self.raw.witnesses.unwrap_or(0))
             && self.raw.voters.is_none()
-            && (self.scheme().stated() || self.raw.n == Some(1))
+            && self.scheme().stated()
             && self.system().set_aside(&voters).is_none()
     }
 
