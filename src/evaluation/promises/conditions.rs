@@ -5,8 +5,8 @@ use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::Model;
 use crate::evaluation::numbers::sizing::{Resource, Row, Subject as Measured, Weight, sizing};
 use crate::evaluation::rules::{PromiseKind, TOO_SMALL};
-use crate::model::system::admitted::exceeds;
 use crate::model::system::callees::EdgeKind;
+use crate::model::system::load::exceeds;
 
 /// The conditions and the fields that an open promise names.
 const NAMED: usize = 2;

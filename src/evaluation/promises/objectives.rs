@@ -6,7 +6,7 @@ use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{Model, healthy, unread};
 use crate::evaluation::numbers::sizing::{Row, sizing};
 use crate::evaluation::rules::{FindingSummary, LONG_BACKLOG, MISSED, PromiseKind};
-use crate::model::system::admitted::exceeds;
+use crate::model::system::load::exceeds;
 use crate::text::count;
 use crate::text::number::{percent, thousands, whole_percent};
 

@@ -5,7 +5,7 @@ use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{Cause, MODEST_RATE, Model, World, healthy, unread};
 use crate::evaluation::numbers::sizing::{Resource, Row, Subject as Measured, sizing};
 use crate::evaluation::rules::{PromiseKind, TOO_SMALL, UNSERVED};
-use crate::model::system::admitted::exceeds;
+use crate::model::system::load::exceeds;
 use crate::text::number::{per_s, whole_percent};
 
 pub(super) fn peak(judge: &mut Judge<'_>) {

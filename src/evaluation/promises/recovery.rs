@@ -5,7 +5,7 @@ use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::sizing::{Subject, sizing};
 use crate::evaluation::rules::NO_RECOVERY;
 use crate::evaluation::simulation::evidence::{Outcome, Tried, evidence};
-use crate::model::system::admitted::exceeds;
+use crate::model::system::load::exceeds;
 use crate::text::number::{per_s, roughly, whole_percent};
 
 fn waiting_for<'a>(fields: impl IntoIterator<Item = &'a FieldRef>) -> Provenance {

@@ -1,6 +1,5 @@
 //! The store behind a cache: its capacity, its load while the cache is empty, and the reads that the cache answers.
 
-use super::admitted::Load;
 use super::fact::FieldRef;
 use super::facts::{CacheView, CallView, DatasetView, OperationView, ServiceView};
 use super::provenance::Provenance;
@@ -167,24 +166,11 @@ impl<'a> CacheView<'a> {
         Some(Backing { service, dataset, calls, capacity_at })
     }
 
-    /// The load on its store while it is empty; None if no workload reaches it.
-    pub(crate) fn cold_load(&self, backing: Option<&Backing<'_>>) -> Option<Load> {
-        let (w, on) = (self.system(), self.raw.on.as_ref()?);
-        let host = w.service(on).or_else(|| w.call(on)?.caller())?;
-        let (load, all) = (host.admitted()?, host.load_peak()?);
-        let cold = |c: &CallView<'_>| w.graph.cold_load_of(w.brief.call.get_index_of(c.id)?);
-        let misses = match backing.filter(|b| !b.calls.is_empty()) {
-            Some(b) => b.calls.iter().filter_map(cold).sum(),
-            None => self.asked()?,
-        };
-        // Other callers of the store continue meanwhile.
-        let others = backing.and_then(|b| {
-            let warm: f64 = b.calls.iter().filter_map(CallView::load).sum();
-            let direct = b.calls.iter().all(|c| c.callee().zip(b.service.as_ref()).is_some_and(|(a, b)| a.id == b.id));
-            Some(b.service.as_ref().filter(|_| direct && !b.calls.is_empty())?.load_peak()? - warm)
-        });
-        let load = load.times((misses + others.unwrap_or(0.0).max(0.0)) / all);
-        (load.peak > 0.0).then_some(load)
+    /// The service that asks it.
+    pub(crate) fn host(&self) -> Option<ServiceView<'a>> {
+        let w = self.system();
+        let on = self.raw.on.as_ref()?;
+        w.service(on).or_else(|| w.call(on)?.caller())
     }
 
     /// Whether a cold start was tested and concurrent misses are coalesced.
@@ -199,7 +185,7 @@ impl<'a> CacheView<'a> {
         let mut gates = backing.calls.iter().flat_map(CallView::gates).chain(own);
         let places = || backing.calls.iter().map(|c| c.id).chain(backing.service.iter().map(|s| s.id));
         let adaptive = |id: &Id| w.limiters_on(id).any(|l| l.raw.kind == Some(LimiterKind::AdaptiveGradient));
-        gates.any(|gate| !super::admitted::exceeds(gate.each_per_s() * gate.copies.least, capacity))
+        gates.any(|gate| !super::load::exceeds(gate.each_per_s() * gate.copies.least, capacity))
             || places().any(|id| w.shed_on(id).is_some() || adaptive(id))
     }
 

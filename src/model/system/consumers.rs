@@ -210,7 +210,7 @@ impl<'a> QueueView<'a> {
         // The capacity of a service that workloads reach is compared with them instead.
         let capacity = self.worker().filter(|s| s.load_peak().is_none()).and_then(|s| stated(s.capacity()));
         let all = [stated(self.claimed_rate_out()), self.calculated(), capacity];
-        all.into_iter().flatten().reduce(|a, b| if super::admitted::exceeds(a.per_s, b.per_s) { b } else { a })
+        all.into_iter().flatten().reduce(|a, b| if super::load::exceeds(a.per_s, b.per_s) { b } else { a })
     }
 
     /// `rate_out`: the stated rate, but at most the rate that its consumers can reach.

@@ -91,7 +91,7 @@ pub(crate) struct Memo {
     /// The time in flight of a request at each service.
     pub held: OnceLock<Vec<super::held::Times>>,
     /// The loads behind limiters, pools and queues.
-    pub admitted: OnceLock<super::admitted::Admitted>,
+    pub admitted: OnceLock<super::load::Admitted>,
     /// The load of each service against its capacity.
     pub loads: OnceLock<Vec<super::load::ServiceLoad>>,
     /// The table of calls.

@@ -2,7 +2,6 @@
 //! Numbers and rules read the brief through this layer, which reports no findings.
 
 mod abilities;
-pub(crate) mod admitted;
 mod arbiter;
 mod attached;
 pub(crate) mod backing;

@@ -1,11 +1,11 @@
 //! The use of a limited resource that follows from load, latency, pools and instances.
 
-use super::admitted::{Load, exceeds};
 use super::backing::only;
 use super::fact::{FieldRef, Known, Origin, Shown};
 use super::facts::{CallView, FailureView, LimitView, ServiceView};
 use super::gates::Copies;
 use super::held::Held;
+use super::load::{Load, exceeds};
 use super::provenance::Provenance;
 use crate::collect::CollectVec;
 use crate::model::brief::{FailureMode, LimitScope, Or, ResourceLimitKind as Kind, ServiceState, Stance};

@@ -186,7 +186,7 @@ pub(super) fn cache(w: &System<'_>, id: Id, cells: usize) -> Option<Picture> {
     let cache = w.cache(&id)?;
     let (hits, backing) = (cache.stated().hit_ratio().as_ref()?.get(), cache.backing()?);
     let store = backing.service.as_ref().filter(|_| w.workloads().all(|x| x.stated().rate_peak().is_some()))?;
-    let (warm, cold) = (store.load_peak()?, cache.cold_load(Some(&backing))?.peak);
+    let (warm, cold) = (store.load_peak()?, cache.cold_load()?.peak);
     let most = backing.capacity().ok().map(|own| own.per_s);
     let mut all = vec![
         Bar::new(format!("{} hits", exact_percent(hits)), vec![(warm, '█', Tone::Accent)], rate(warm))

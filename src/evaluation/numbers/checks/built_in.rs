@@ -5,7 +5,7 @@ use super::scenario::{Scenario, scaled_rate, scaled_rates};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::sizing::{Row, Weight, sizing};
 use crate::model::brief::worksheet::Tag;
-use crate::model::system::admitted::exceeds;
+use crate::model::system::load::exceeds;
 
 #[derive(Debug, Clone)]
 pub(crate) struct BuiltIn {

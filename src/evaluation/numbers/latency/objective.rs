@@ -2,7 +2,7 @@
 
 use super::path::{Bound, Path, Step, Time};
 use crate::evaluation::numbers::prelude::*;
-use crate::model::system::admitted::exceeds;
+use crate::model::system::load::exceeds;
 use crate::order::Order;
 
 /// The requests that decide an objective: more of them than it allows take at least this time.

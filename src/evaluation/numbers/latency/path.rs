@@ -5,8 +5,8 @@ use foldhash::HashMap;
 use super::commit_from;
 use crate::evaluation::numbers::distance::between;
 use crate::evaluation::numbers::prelude::*;
-use crate::model::system::admitted::exceeds;
 use crate::model::system::facts::answers_without;
+use crate::model::system::load::exceeds;
 
 /// The estimate to calculate.
 #[derive(Debug, Clone, Copy, PartialEq)]

@@ -19,7 +19,7 @@ fn compute(c: &CacheView<'_>, out: &mut Figures) {
     let mut t = w.trace();
     let Some(hits) = t.num(c.hit_ratio()) else { return };
     let backing = c.backing();
-    let cold = c.cold_load(backing.as_ref());
+    let cold = c.cold_load();
     if let Some(load) = &cold {
         t.extend(&load.trace);
     }

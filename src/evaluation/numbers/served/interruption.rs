@@ -75,7 +75,7 @@ pub(crate) fn misdirected_below(w: &System<'_>, state: &State, entry: usize) -> 
     let mut worst = 0.0_f64;
     for source in model.sources.iter().filter(|source| source.is_workload() && source.entry == entry) {
         let mut succeeds = vec![1.0_f64; model.parts.len()];
-        for &caller in model.order.iter().rev() {
+        for &caller in model.routes.order.iter().rev() {
             for edge in model.parts[caller].edges.clone() {
                 let (link, calls) = (&model.links[edge], source.uses[edge].warm);
                 let callee = link.edge.to;

@@ -361,8 +361,8 @@ pub(crate) fn load_inputs(w: &System<'_>, part: usize, t: &mut Provenance) {
     if let Some(load) = w.service_at(part).filter(|s| s.at == model.at[part]).and_then(|s| s.offered()) {
         load.trace.deciding().iter().filter(|input| input.at.kind == "cache").for_each(|input| t.wait_for(input.at));
     } else {
-        for link in model.links.iter().filter(|link| link.edge.to == part) {
-            let caches = link.caches.iter().filter_map(|cache| w.cache(model.at[*cache].name()));
+        for (edge, link) in model.links.iter().enumerate().filter(|(_, link)| link.edge.to == part) {
+            let caches = model.caches_of_edge(edge).iter().filter_map(|cache| w.cache(model.at[*cache].name()));
             let uncounted = link.edge.call.and_then(|number| w.call_at(number)?.uncounted_cache());
             let unstated = caches.filter(|c| c.stated().hit_ratio().is_none()).map(|c| c.at.field("hit_ratio"));
             unstated.chain(uncounted).for_each(|field| t.wait_for(field));

@@ -1,13 +1,16 @@
 //! The network of a system as plain numbers, which all of its worlds share.
 
+use std::sync::Arc;
+
 use super::gate::{Gate, Unit};
 use super::policy::Policy;
 use super::scaling::Autoscaler;
-use super::source::{Source, sources};
+use super::source::Source;
 use super::stores::{Ceiling, LostReplicas, ceilings, hot_share, quorum_ms};
 use crate::collect::Opaque;
 use crate::evaluation::numbers::prelude::*;
 use crate::model::system::callees::EdgeKind;
+use crate::model::system::load::Routes;
 use crate::model::system::network::{Edge, Network};
 
 /// The bound on the requests that wait at a part. Without one, an overload makes every request time out.
@@ -51,13 +54,10 @@ pub(super) struct Part {
     pub ceilings: Vec<Ceiling>,
     /// The parts without which its probes fail.
     pub probed: Vec<usize>,
-    /// For a queue or a cache, the dataset that holds its contents.
-    pub held_by: Option<usize>,
+    /// For a dataset, whether it has the contents of a queue or a cache.
     pub holds_others: bool,
     /// For a dataset, the one at which its leader renews its lease.
     pub coordinator: Option<usize>,
-    /// For a queue, whether it is a further consumer group, whose messages its dataset has already.
-    pub is_further_group: bool,
     /// For a dataset, the times that a read and a write wait for replicas in other regions.
     pub quorum_ms: [f64; 2],
     /// For a dataset, the mix of a workload that does not state how many of its requests write.
@@ -79,8 +79,6 @@ pub(super) struct Link {
     pub policy: Policy,
     /// The items that one call carries.
     pub batch: f64,
-    /// The caches that answer a part of its calls.
-    pub caches: Vec<usize>,
 }
 
 #[derive(Debug)]
@@ -88,7 +86,7 @@ pub(crate) struct Model {
     pub(super) at: Vec<FieldRef>,
     pub(super) parts: Vec<Part>,
     pub(super) links: Vec<Link>,
-    pub(super) order: Vec<usize>,
+    pub(super) routes: Arc<Routes>,
     pub(super) sources: Vec<Source>,
     /// By part: whether requests of users fail without it. Where no workload has an entry, that holds for every service.
     pub is_needed: Vec<bool>,
@@ -107,27 +105,15 @@ impl Model {
             .enumerate()
             .map(|(i, at)| Part { edges: network.leaving(i), ..part(w, at) })
             .collect_vec();
-        let mut links: Vec<Link> = network.edges.iter().map(|edge| link(w, network, *edge)).collect_vec();
-        let hits = add_caches(w, network, &mut links);
-        let mut is_ordered = vec![false; parts.len()];
-        network.order.iter().for_each(|part| is_ordered[*part] = true);
-        let mut order: Vec<usize> =
-            network.order.iter().copied().chain((0..parts.len()).filter(|part| !is_ordered[*part])).collect_vec();
-        let mut sources = sources(w, network, &links, &hits);
-        // A dataset gets the load of the queues and caches that it holds, so it comes after them.
-        for (held, holder) in (0..parts.len()).filter_map(|held| Some((held, parts[held].held_by?))).collect_vec() {
-            order.retain(|part| *part != holder);
-            order.push(holder);
+        let links: Vec<Link> = network.edges.iter().map(|edge| link(w, network, *edge)).collect_vec();
+        let routes = Arc::clone(w.routes());
+        let sources = routes.sources.iter().map(|route| Source::new(w, &routes, route, &links)).collect_vec();
+        for holder in routes.parts.iter().filter_map(|part| part.held_by) {
             // The modest rate of a database says nothing about a broker or a cache.
             let is_only_holder = links.iter().all(|link| link.edge.to != holder);
             parts[holder].ceilings.retain(|ceiling| ceiling.is_stated || !is_only_holder);
             parts[holder].holds_others = true;
-            for source in &mut sources {
-                source.reaches[holder] |= source.reaches[held];
-                source.needs[holder] |= source.needs[held];
-            }
         }
-        mark_consumer_groups(w, &mut parts);
         bound_by_callers(&mut parts, &links, &sources);
         hold_back_messages(&mut parts, network, &sources);
         for edge in network.edges.iter().filter(|edge| network.parts[edge.from].kind == "queue") {
@@ -139,7 +125,7 @@ impl Model {
             workloads.iter().any(|x| x.needs[i]) || workloads.is_empty() && at.kind == "service"
         };
         let is_needed = network.parts.iter().enumerate().map(is_needed).collect_vec();
-        Self { at: network.parts.clone(), parts, links, order, sources, is_needed }
+        Self { at: network.parts.clone(), parts, links, routes, sources, is_needed }
             .with_usual_waits()
             .with_thread_rates()
     }
@@ -202,7 +188,7 @@ impl Model {
 
     /// All parts, callers first.
     pub fn in_order(&self) -> impl Iterator<Item = (usize, FieldRef)> {
-        self.order.iter().map(|part| (*part, self.at[*part]))
+        self.routes.order.iter().map(|part| (*part, self.at[*part]))
     }
 
     /// The limiters, threads and quotas of a part.
@@ -224,7 +210,7 @@ impl Model {
 
     /// The caches that answer a part of the calls of an edge.
     pub fn caches_of_edge(&self, edge: usize) -> &[usize] {
-        &self.links[edge].caches
+        &self.routes.caches[edge]
     }
 
     /// The workloads and queues whose requests arrive at a part.
@@ -258,7 +244,7 @@ impl Model {
     fn shares(&self, source: &Source) -> Vec<f64> {
         let mut shares = vec![0.0; self.parts.len()];
         shares[source.entry] = 1.0;
-        for edge in self.order.iter().flat_map(|from| self.parts[*from].edges.clone()) {
+        for edge in self.routes.order.iter().flat_map(|from| self.parts[*from].edges.clone()) {
             shares[self.links[edge].edge.to] += shares[self.links[edge].edge.from] * source.uses[edge].warm;
         }
         shares
@@ -298,7 +284,7 @@ impl Model {
 
     /// The dataset that holds the contents of a queue or a cache.
     pub fn holder(&self, part: usize) -> Option<usize> {
-        self.parts[part].held_by
+        self.routes.parts[part].held_by
     }
 
     /// The dataset at which the leader of a dataset renews its lease.
@@ -308,7 +294,7 @@ impl Model {
 
     /// Whether a queue is a further consumer group, whose messages its dataset has already.
     pub fn is_further_group(&self, queue: usize) -> bool {
-        self.parts[queue].is_further_group
+        self.routes.parts[queue].is_further_group
     }
 
     /// Whether the caller responds without the callee of an edge.
@@ -345,17 +331,11 @@ fn part(w: &System<'_>, at: &FieldRef) -> Part {
                 ..own.unwrap_or_default()
             }
         }),
-        "cache" => w.cache(id).map(|c| {
-            let host = c.stated().on().as_ref().and_then(|on| w.service(on).or_else(|| w.call(on)?.caller()));
-            let listed = host.iter().flat_map(|s| s.stated().datasets().elements()).map(|d| d.id);
-            let holder =
-                std::iter::once(*c.id).chain(listed).find_map(|id| w.dataset(&id).filter(DatasetView::is_cache));
-            let percentiles = percentiles(c.stated().latency().as_ref());
-            Part { held_by: holder.and_then(|d| network.part(&d.at)), percentiles, ..Part::default() }
-        }),
+        "cache" => {
+            w.cache(id).map(|c| Part { percentiles: percentiles(c.stated().latency().as_ref()), ..Part::default() })
+        }
         _ => w.queue(id).map(|q| Part {
             capacity: q.throughput().map(|found| found.per_s),
-            held_by: w.dataset(q.id).or_else(|| q.topic()).and_then(|d| network.part(&d.at)),
             in_flight: (q.parallelism().into_iter().filter_map(|(_, count)| count.value).min())
                 .map(|consumers| consumers as f64 * q.stated().batch().unwrap_or(1) as f64),
             mean_share: q.arrivals().filter(|load| load.peak > 0.0).map_or(1.0, |load| load.average / load.peak),
@@ -469,31 +449,6 @@ fn add_protections(s: &ServiceView<'_>, own: &mut Part) {
     }
 }
 
-/// The queues of one log that get every message of the same producers are its consumer groups.
-fn mark_consumer_groups(w: &System<'_>, parts: &mut [Part]) {
-    let (network, mut seen) = (w.network(), foldhash::HashSet::default());
-    for (i, part) in
-        parts.iter_mut().enumerate().filter(|(i, part)| part.held_by.is_some() && network.parts[*i].kind == "queue")
-    {
-        let is_log = network.parts[i].id.and_then(|id| w.queue(&id)).is_some_and(|q| q.is_log());
-        let producer = |edge: &Edge| {
-            let call = w.call_at(edge.call?)?;
-            let is_whole =
-                call.stated().per_request().is_none_or(|share| share == 1.0) && call.stated().workloads().is_none();
-            (is_whole || call.broker().is_some_and(|q| q.is_named_as_group())).then_some(edge.from)
-        };
-        let producers: Option<Vec<usize>> = network.edges.iter().filter(|edge| edge.to == i).map(producer).collect();
-        let calls_log = |from: &usize| {
-            network.edges[network.leaving(*from)]
-                .iter()
-                .any(|edge| Some(edge.to) == part.held_by && edge.call.is_some())
-        };
-        part.is_further_group = producers.is_some_and(|all| {
-            is_log && !all.is_empty() && (all.iter().all(calls_log) || !seen.insert((part.held_by, all)))
-        });
-    }
-}
-
 /// A message that finds no free thread stays in its queue, so the threads of a consumer reject nothing.
 fn hold_back_messages(parts: &mut [Part], network: &Network, sources: &[Source]) {
     let mut only_consumes = vec![None; parts.len()];
@@ -539,25 +494,5 @@ fn link(w: &System<'_>, network: &Network, edge: Edge) -> Link {
         _ => false,
     };
     let batch = edge.call.and_then(|number| *w.call_at(number)?.stated().batch()).unwrap_or(1) as f64;
-    Link { edge, policy, batch, caches: Vec::new() }
-}
-
-/// Notes the caches of each edge. Returns the share of the reads that they answer, for the edges without a call.
-fn add_caches(w: &System<'_>, network: &Network, links: &mut [Link]) -> Vec<f64> {
-    let mut hits = vec![0.0; links.len()];
-    for (cache, backing) in w.caches().filter_map(|c| Some((c.clone(), c.backing()?))) {
-        let host = cache.stated().on().as_ref().and_then(|on| w.service(on).or_else(|| w.call(on)?.caller()));
-        let Some((part, host)) = network.part(&cache.at).zip(host.and_then(|s| network.part(&s.at))) else { continue };
-        for edge in network.leaving(host) {
-            let is_behind = match links[edge].edge.call.and_then(|number| w.call_at(number)) {
-                Some(call) => backing.calls.iter().any(|own| own.id == call.id),
-                None => backing.dataset.as_ref().is_some_and(|d| d.at == network.parts[links[edge].edge.to]),
-            };
-            if is_behind {
-                links[edge].caches.push(part);
-                hits[edge] = super::reply::either(hits[edge], cache.answered());
-            }
-        }
-    }
-    hits
+    Link { edge, policy, batch }
 }

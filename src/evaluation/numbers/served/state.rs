@@ -370,8 +370,8 @@ impl State {
 
     /// Queues and caches share the fate of their datasets, and a service that of the parts which its probes need.
     fn pass_on(&mut self, model: &Model) {
-        for (i, part) in model.parts.iter().enumerate() {
-            if let Some(holder) = part.held_by.map(|holder| self.conditions[holder]) {
+        for i in 0..model.parts.len() {
+            if let Some(holder) = model.holder(i).map(|holder| self.conditions[holder]) {
                 let own = &mut self.conditions[i];
                 own.stop = own.stop.or((holder.stop.is_some() || holder.only_reads).then_some(Stop::Down));
                 (own.slow, own.is_silent) = (own.slow.or(holder.slow), holder.is_silent);

@@ -11,8 +11,8 @@ use super::{
 };
 use crate::evaluation::numbers::outcome::Event;
 use crate::evaluation::numbers::prelude::*;
-use crate::model::system::admitted::exceeds;
 use crate::model::system::callees::EdgeKind;
+use crate::model::system::load::exceeds;
 use crate::order::Order;
 use crate::text::count;
 use crate::text::number::whole_percent;

@@ -5,7 +5,7 @@ use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{
     Demand, Model, World, behind_lost_caches, burst_demand, demand, load_inputs, mean_demand, needs_mix,
 };
-use crate::model::system::admitted::exceeds;
+use crate::model::system::load::exceeds;
 
 /// The limit of Amazon SQS, and about the default of Kafka's `message.max.bytes`.
 const LARGEST_MESSAGE: f64 = 1_048_576.0;

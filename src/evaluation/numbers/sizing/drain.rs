@@ -7,8 +7,8 @@ use super::row::{Relief, Resource, Row, Weight};
 use super::services::Partitions;
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::Gate;
-use crate::model::system::admitted::exceeds;
 use crate::model::system::callees::EdgeKind;
+use crate::model::system::load::exceeds;
 
 /// The messages per second that the consumers of a queue can process; `part` is that queue, and `grown` the
 /// multiple of their stated instances that runs.

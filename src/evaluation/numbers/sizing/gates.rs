@@ -8,9 +8,9 @@ use crate::evaluation::numbers::distance::{mean_trip_ms, trips_of};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::tolerance::tolerance;
 use crate::evaluation::numbers::served::{BY_CHANCE, Gate, Unit, busy_for, losses, slots_for, spread_reads};
-use crate::model::system::admitted::exceeds;
 use crate::model::system::consumers::Bottleneck;
 use crate::model::system::gates::Copies;
+use crate::model::system::load::exceeds;
 use crate::text::count;
 use crate::text::number::whole_percent;
 

@@ -8,7 +8,7 @@ use crate::evaluation::numbers::failover::unplaced_takeover_ms;
 use crate::evaluation::numbers::outcome::{Lost, Writes, has_timers};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{Struck, losses, rediscovery, steering_ms};
-use crate::model::system::admitted::exceeds;
+use crate::model::system::load::exceeds;
 
 use crate::text::number::{percent, significant};
 

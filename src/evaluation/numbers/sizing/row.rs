@@ -5,7 +5,7 @@ use super::cases::{Kind, Worst};
 use super::measure::{Measure, number, time_left};
 use super::{Step, Subject};
 use crate::evaluation::numbers::prelude::*;
-use crate::model::system::admitted::exceeds;
+use crate::model::system::load::exceeds;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Resource {

@@ -6,8 +6,8 @@ use super::measure::{Measure, number, rate, to_digits};
 use super::row::{Relief, Resource, Row, Weight};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{Gate, Unit, hot_share, losses};
-use crate::model::system::admitted::exceeds;
 use crate::model::system::consumers::Bottleneck;
+use crate::model::system::load::exceeds;
 use crate::text::number::whole_percent;
 use crate::text::{agree, count, plural};
 

@@ -6,7 +6,7 @@ use super::row::{Resource, Row, Weight};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{LostReplicas, division, shards_of_a_node};
 use crate::model::brief::catalogue::Kind as ProductKind;
-use crate::model::system::admitted::exceeds;
+use crate::model::system::load::exceeds;
 use crate::text::count;
 
 /// A disk that is full within this time is a risk.

@@ -10,7 +10,7 @@ use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{
     Division, LostReplicas, MODEST_RATE, NodeShare, division, item_ceiling, losses, spread_reads,
 };
-use crate::model::system::admitted::exceeds;
+use crate::model::system::load::exceeds;
 use crate::model::system::loss::Part;
 use crate::text::count;
 use crate::text::number::{percent, rounded};

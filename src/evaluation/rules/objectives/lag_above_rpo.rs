@@ -1,7 +1,7 @@
 //! SLO-15: the loss of a machine loses more than the RPO allows.
 
 use crate::evaluation::rules::prelude::*;
-use crate::model::system::admitted::exceeds;
+use crate::model::system::load::exceeds;
 
 rule!(
     "SLO-15" "lag-exceeds-rpo" Error Justified Data, "the replication lag exceeds the RPO", reads ["D16"], topic Objectives, breaks [NoLoss],

@@ -2,7 +2,7 @@
 
 use crate::evaluation::numbers::latency::objective::{Deciding, floors};
 use crate::evaluation::rules::prelude::*;
-use crate::model::system::admitted::exceeds;
+use crate::model::system::load::exceeds;
 
 rule!(
     "SLO-17" "path-slower-than-objective" Error Justified Latency, "a request takes longer than its latency objective",

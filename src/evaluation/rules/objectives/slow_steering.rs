@@ -2,7 +2,7 @@
 
 use super::availability;
 use crate::evaluation::rules::prelude::*;
-use crate::model::system::admitted::exceeds;
+use crate::model::system::load::exceeds;
 
 rule!("SLO-14" "failover-of-traffic-too-slow" Error Justified Outage, "detection and DNS TTL exceed the error budget", topic Objectives, breaks [Objective]);
 

@@ -21,7 +21,7 @@ fn many_keys(w: &System<'_>, capacity: f64) -> bool {
 fn check(rule: &'static Rule, c: &CacheView<'_>, out: &mut Out<'_>) {
     let backing = c.backing();
     // A cache that no workload reaches is not on the request path.
-    let Some(cold) = c.cold_load(backing.as_ref()).filter(|_| !c.survives_cold_start()) else { return };
+    let Some(cold) = c.cold_load().filter(|_| !c.survives_cold_start()) else { return };
     let found = backing.as_ref().map_or(Err(c.at.field("store")), |b| b.capacity().map(|capacity| (b, capacity)));
     let (backing, capacity) = match found {
         Ok(found) => found,

@@ -1,7 +1,7 @@
 //! OVL-15: messages that fail during an outage are gone before it ends.
 
 use crate::evaluation::rules::prelude::*;
-use crate::model::system::admitted::exceeds;
+use crate::model::system::load::exceeds;
 use crate::model::system::outages::Outage;
 
 rule!("OVL-15" "dead-letters-expire" Error Justified Data, "failed messages are deleted before an outage ends", suppressed_by ["OVL-08"], topic Protection, scan IN_FILES);

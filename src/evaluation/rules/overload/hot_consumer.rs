@@ -1,7 +1,7 @@
 //! OVL-22: the messages of one key exceed what its only consumer processes.
 
 use crate::evaluation::rules::prelude::*;
-use crate::model::system::admitted::exceeds;
+use crate::model::system::load::exceeds;
 
 rule!(
     "OVL-22" "hot-key-one-consumer" Error Justified Overload, "the hottest key overloads its only consumer",

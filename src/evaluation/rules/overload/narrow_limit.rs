@@ -4,9 +4,9 @@ use std::cell::OnceCell;
 
 use super::{PLANNED, counted, error_if};
 use crate::evaluation::rules::prelude::*;
-use crate::model::system::admitted::{Load, exceeds};
 use crate::model::system::facts::{LimiterView, answers_without};
 use crate::model::system::gates::Gate;
+use crate::model::system::load::{Load, exceeds};
 
 rule!("OVL-14" "limit-below-the-load" Error Justified Overload, "a pool or limiter admits less than the peak load", reads ["D31"], topic Protection, breaks [Load]);
 

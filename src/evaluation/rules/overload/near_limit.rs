@@ -5,8 +5,8 @@ use crate::evaluation::numbers::served::{Limit, World};
 use crate::evaluation::numbers::sizing::{Row, Subject, Weight, sizing};
 use crate::evaluation::rules::allotment;
 use crate::evaluation::rules::prelude::*;
-use crate::model::system::admitted::exceeds;
 use crate::model::system::gates::{Copies, Gate};
+use crate::model::system::load::exceeds;
 
 rule!("OVL-09" "resource-near-its-limit" Error Justified Overload, "a resource exceeds its limit or is about to", topic Protection, scan IN_FILES, breaks [Load],
     headline "{owner} runs short of {resource}");

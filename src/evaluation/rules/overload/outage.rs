@@ -2,7 +2,7 @@
 
 use super::error_if;
 use crate::evaluation::rules::prelude::*;
-use crate::model::system::admitted::exceeds;
+use crate::model::system::load::exceeds;
 use crate::model::system::outages::Outage;
 
 /// The messages lost in an outage.

@@ -4,8 +4,8 @@ use super::error_if;
 use crate::evaluation::numbers::queues::{one_queue, separate_queues};
 use crate::evaluation::rules::prelude::*;
 use crate::formulas::queueing::MAX_SERVERS;
-use crate::model::system::admitted::exceeds;
 use crate::model::system::facts::answers_without;
+use crate::model::system::load::exceeds;
 use crate::text::number::show_number;
 
 rule!("OVL-03" "waiting-breaks-objective" Error Justified Latency, "queueing delay alone breaks the latency objective", topic Protection, breaks [Objective]);

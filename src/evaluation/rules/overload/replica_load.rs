@@ -1,7 +1,7 @@
 //! OVL-17: the replicas of a dataset cannot handle its load.
 
 use crate::evaluation::rules::prelude::*;
-use crate::model::system::admitted::exceeds;
+use crate::model::system::load::exceeds;
 
 rule!("OVL-17" "replicas-overloaded" Error Justified Overload, "the replicas cannot handle the peak load", reads ["D57"], topic Protection, breaks [Load],
     headline "the replicas of {part} cannot handle the peak load");

@@ -94,13 +94,6 @@ pub(super) struct Design {
     pub unstated: Vec<Unstated>,
 }
 
-/// The share of the requests that send a message, where a queue states a lower rate than its senders have.
-fn published_share(w: &System<'_>, call: usize) -> Option<f64> {
-    let call = w.call_at(call).filter(|call| !call.is_awaited() && call.stated().per_request().is_none())?;
-    let queue = w.queue(call.stated().queue().as_ref()?)?;
-    Some(queue.stated().rate_in().as_ref()?.get() / queue.sent()?.peak).filter(|share| *share < 1.0)
-}
-
 impl Design {
     /// The design with the most favourable plausible values for those that are not stated.
     pub fn new(w: &System<'_>) -> Result<Self, Error> {
@@ -250,7 +243,9 @@ impl Design {
                 cv: x.service_cv().value.unwrap_or(1.0),
                 entry_work: own(&x).map_or(1.0, |ms| ms * rate / work),
                 measured: true,
-                uses: uses(&|call| flow.calls.cold[call] * published_share(w, call).unwrap_or(1.0)),
+                uses: uses(&|call| {
+                    flow.calls.cold[call] * w.call_at(call).and_then(|own| own.published_share()).unwrap_or(1.0)
+                }),
             });
         }
         // A queue that no workload reaches receives its stated rate.

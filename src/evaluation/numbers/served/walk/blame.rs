@@ -3,8 +3,8 @@
 use super::Walk;
 use crate::evaluation::numbers::served::gate::Unit;
 use crate::evaluation::numbers::served::limit::{Cause, Limit};
-use crate::model::system::admitted::exceeds;
 use crate::model::system::callees::EdgeKind;
+use crate::model::system::load::exceeds;
 
 impl Walk<'_> {
     /// The pool of an edge that users need, if it is too small for calls which all end after `ms`.

@@ -5,7 +5,7 @@ use crate::collect::CollectVec;
 use crate::evaluation::numbers::served::model::Model;
 use crate::evaluation::numbers::served::state::{Condition, HEALTHY};
 use crate::evaluation::numbers::served::{Served, State};
-use crate::model::system::FieldRef;
+use crate::model::system::{FieldRef, load};
 
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(crate) enum Rates {
@@ -59,10 +59,10 @@ pub(in crate::evaluation::numbers::served) fn demand(model: &Model, state: State
     let running = kept_running(model, &state);
     let walk = unlimited_walk(model, &running, rates);
     let arrivals = |(i, station): (usize, &Station)| Arrivals {
-        offered: walk.rates.iter().map(|rates| rates[i]).sum(),
+        offered: walk.rates.at(i),
         admitted: walk.out.admitted[i],
-        operations: station.operations,
-        written: station.operations[1],
+        operations: walk.rates.operations[i],
+        written: walk.rates.operations[i][1],
         held_ms: station.held_ms,
     };
     let mut parts: Vec<Arrivals> = walk.stations.iter().enumerate().map(arrivals).collect_vec();
@@ -73,8 +73,12 @@ pub(in crate::evaluation::numbers::served) fn demand(model: &Model, state: State
             parts[to].offered += waiting;
             parts[to].admitted += waiting * walk.stations[to].admitted;
         } else if link.batch > 1.0 {
-            let writes: f64 =
-                model.sources.iter().zip(&walk.rates).map(|(own, rates)| rates[from] * own.uses[edge].writes).sum();
+            let writes: f64 = model
+                .sources
+                .iter()
+                .zip(&walk.rates.by_source)
+                .map(|(own, rates)| rates[from] * own.uses[edge].writes)
+                .sum();
             parts[model.holder(to).unwrap_or(to)].written += writes * station.admitted * (link.batch - 1.0);
         }
     }
@@ -99,25 +103,27 @@ fn kept_running(model: &Model, state: &State) -> State {
 }
 
 impl Walk<'_> {
-    pub(super) fn admit_all(&mut self, i: usize, offered: f64) {
+    pub(super) fn admit_all(&mut self, i: usize, rates: &load::Rates) {
+        let offered = rates.at(i);
         let (part, mut share) = (&self.model.parts[i], 1.0);
         for gate in part.gates.iter().filter(|gate| gate.is_rate_limiter()) {
             share *= self.pass(gate, i, None, offered * share, 0.0).share;
         }
         (self.stations[i].admitted, self.out.admitted[i]) = (share, offered * share);
         if self.model.at[i].kind == "queue" && offered > 0.0 {
-            self.stations[i].processed = (self.consumed(i, offered) / offered).min(1.0);
+            self.stations[i].processed = (self.consumed(i, rates) / offered).min(1.0);
         }
     }
 
     /// The parts behind a queue get no more than its consumers process, and those have to keep up with the mean. Consumers
     /// of an unknown rate are sized for the peak, and the queue holds the rest.
-    fn consumed(&self, queue: usize, offered: f64) -> f64 {
+    fn consumed(&self, queue: usize, rates: &load::Rates) -> f64 {
+        let offered = rates.at(queue);
         let (model, part) = (self.model, &self.model.parts[queue]);
         let peak = match self.unlimited {
             Some(Rates::Peak(load)) => offered / load,
             Some(Rates::Burst(workload, ratio)) => {
-                let sources = model.sources.iter().zip(&self.rates);
+                let sources = model.sources.iter().zip(&rates.by_source);
                 sources.map(|(source, rates)| rates[queue] / if source.at == workload { ratio } else { 1.0 }).sum()
             }
             Some(Rates::Mean) | None => return offered,

@@ -1,4 +1,4 @@
-//! The walk itself. Load flows from callers to callees, and responses flow back.
+//! The walk through a world. Load flows from callers to callees, and responses flow back.
 //!
 //! Times and retries raise the load, and the load raises them, so both passes repeat until nothing grows.
 
@@ -14,12 +14,11 @@ use super::gate::{Gate, Passage, Unit};
 use super::limit::{Cause, Limit};
 use super::model::Model;
 use super::reply::{Reply, Stall};
-use super::source::Use;
 use super::state::{State, Stop};
 use super::world::Slowdown;
 use crate::collect::CollectVec;
-use crate::model::system::admitted::exceeds;
 use crate::model::system::callees::EdgeKind;
+use crate::model::system::load::{self, Limits, Use, exceeds};
 
 /// Retries close to a limit grow slowly; the share that they cost is then a little too low.
 const MOST_PASSES: usize = 24;
@@ -29,8 +28,6 @@ const NEGLIGIBLE: f64 = 1e-4;
 /// One part in the latest pass.
 #[derive(Debug, Clone, Copy, Default)]
 struct Station {
-    /// The reads and the writes that arrive, for a dataset.
-    operations: [f64; 2],
     /// The share of its most instances that run.
     running: f64,
     /// The shares that pass its gates, and that it then processes.
@@ -57,8 +54,6 @@ struct Station {
 #[derive(Debug, Clone, Copy, Default)]
 struct Traffic {
     per_s: f64,
-    /// The share of the attempts that pass its gates.
-    passed: f64,
     attempt_ms: f64,
 }
 
@@ -83,10 +78,8 @@ struct Walk<'a> {
     unlimited: Option<Rates>,
     stations: Vec<Station>,
     traffic: Vec<Traffic>,
+    rates: load::Rates,
     /// By source, and within that by part or by edge.
-    rates: Vec<Vec<f64>>,
-    /// The reads that caches further up have answered, and that the mix of a workload still counts.
-    hits: Vec<Vec<f64>>,
     replies: Vec<Vec<Reply>>,
     attempts: Vec<Vec<f64>>,
     /// The first pool that was too small; callees come before their callers.
@@ -132,8 +125,7 @@ impl<'a> Walk<'a> {
             unlimited: None,
             stations: vec![Station { good: 1.0, running: 1.0, ..Station::default() }; parts],
             traffic: vec![Traffic::default(); edges],
-            rates: vec![vec![0.0; parts]; sources],
-            hits: vec![vec![0.0; parts]; sources],
+            rates: load::Rates::default(),
             replies: vec![vec![Reply::default(); parts]; sources],
             attempts: vec![vec![1.0; edges]; sources],
             first_full: None,
@@ -187,15 +179,7 @@ impl<'a> Walk<'a> {
 
     fn used(&self, source: usize, edge: usize) -> Use {
         let own = self.model.sources[source].uses[edge];
-        let is_cold = self.model.links[edge].caches.iter().any(|cache| {
-            let condition = self.state.conditions[*cache];
-            let is_missed = [Some(*cache), self.model.holder(*cache)]
-                .into_iter()
-                .flatten()
-                .any(|part| self.stations[part].is_missed);
-            is_missed || condition.stop.is_some() || condition.slow == Some(Slowdown::Hang)
-        });
-        Use { warm: if is_cold { own.cold } else { own.warm }, ..own }
+        if self.is_cold(edge) { own.without_caches() } else { own }
     }
 
     /// The load of a part as a multiple of that at the peak.
@@ -207,46 +191,9 @@ impl<'a> Walk<'a> {
     }
 
     fn send_load(&mut self) {
-        let model = self.model;
-        for (rates, source) in self.rates.iter_mut().zip(&model.sources) {
-            rates.fill(0.0);
-            rates[source.entry] = match self.unlimited {
-                Some(Rates::Mean) => source.mean_per_s.unwrap_or(source.per_s),
-                Some(Rates::Burst(workload, ratio)) if workload == source.at => source.per_s * ratio,
-                _ => source.per_s * self.load,
-            };
-        }
-        self.hits.iter_mut().for_each(|hits| hits.fill(0.0));
-        self.stations.iter_mut().for_each(|station| station.operations = [0.0; 2]);
-        for &part in &model.order {
-            self.admit(part, self.rates.iter().map(|rates| rates[part]).sum());
-            if let Some(holder) = model.parts[part].held_by.filter(|_| !model.parts[part].is_further_group) {
-                for rates in &mut self.rates {
-                    rates[holder] += rates[part];
-                    self.stations[holder].operations[usize::from(model.at[part].kind == "queue")] += rates[part];
-                }
-            }
-            let share = self.stations[part].admitted * self.stations[part].processed;
-            for edge in model.parts[part].edges.clone() {
-                let each = |own: &Self, source: usize| own.rates[source][part] * share * own.attempts[source][edge];
-                let per_s =
-                    (0..model.sources.len()).map(|source| each(self, source) * self.used(source, edge).warm).sum();
-                self.leave(part, edge, per_s);
-                let to = model.links[edge].edge.to;
-                for source in 0..model.sources.len() {
-                    let (requests, used) = (each(self, source) * self.traffic[edge].passed, self.used(source, edge));
-                    self.rates[source][to] = (self.rates[source][to] + requests * used.warm).min(1e100);
-                    let hits = self.hits[source][part];
-                    let uncached = if hits > 0.0 { 1.0 + hits / self.rates[source][part] } else { 1.0 };
-                    let writes = (used.writes * uncached).min(used.warm);
-                    if 0.0 < used.writes && used.writes < used.cold {
-                        self.hits[source][to] += requests * (uncached * used.cold - used.warm);
-                    }
-                    self.stations[to].operations[0] += requests * (used.warm - writes);
-                    self.stations[to].operations[1] += requests * writes;
-                }
-            }
-        }
+        let mut rates = std::mem::take(&mut self.rates);
+        load::walk(&self.model.routes, self, &mut rates);
+        self.rates = rates;
     }
 
     /// Passes a rate through a gate, and notes what that rejects.
@@ -263,8 +210,9 @@ impl<'a> Walk<'a> {
         passage
     }
 
-    /// The second step: what the gates and the capacity of a part admit.
-    fn admit(&mut self, i: usize, offered: f64) {
+    /// What the gates and the capacity of a part admit.
+    fn arrive(&mut self, i: usize, rates: &load::Rates) {
+        let offered = rates.at(i);
         let (part, condition) = (&self.model.parts[i], self.state.conditions[i]);
         // An autoscaler comes too late for a failure.
         let usual = self.healthy.map_or(offered, |healthy| healthy.admitted[i]);
@@ -279,7 +227,7 @@ impl<'a> Walk<'a> {
             return;
         }
         if self.unlimited.is_some() {
-            return self.admit_all(i, offered);
+            return self.admit_all(i, rates);
         }
         let (mut share, mut wanted) = (1.0, offered);
         for gate in &part.gates {
@@ -296,7 +244,7 @@ impl<'a> Walk<'a> {
             return self.consume(i, offered);
         }
         self.process(i, offered * share, offered * (1.0 - share));
-        self.store(i);
+        self.store(i, rates.operations[i]);
         if before.stall.share == 0.0 && share > 0.0 && wanted > offered * share {
             self.blame_capacity(i, wanted, offered * share);
         }
@@ -385,14 +333,13 @@ impl<'a> Walk<'a> {
     }
 
     /// The limits of the shards and nodes of a dataset.
-    fn store(&mut self, i: usize) {
+    fn store(&mut self, i: usize, operations: [f64; 2]) {
         let (model, state) = (self.model, self.state);
         let ceilings = if model.parts[i].ceilings.is_empty() {
             None
         } else {
             state.datasets.iter().find(|struck| struck.part == i)
         };
-        let operations = self.stations[i].operations;
         let unstated_mix = model.parts[i].unstated_mix;
         for ceiling in ceilings.map_or(&model.parts[i].ceilings, |struck| &struck.ceilings) {
             let per_s = ceiling.load(operations);
@@ -410,14 +357,47 @@ impl<'a> Walk<'a> {
             }
         }
     }
+}
+
+impl Limits for Walk<'_> {
+    fn rate_of(&self, source: usize) -> f64 {
+        let source = &self.model.sources[source];
+        match self.unlimited {
+            Some(Rates::Mean) => source.mean_per_s.unwrap_or(source.per_s),
+            Some(Rates::Burst(workload, ratio)) if workload == source.at => source.per_s * ratio,
+            _ => source.per_s * self.load,
+        }
+    }
+
+    fn admit(&mut self, part: usize, rates: &load::Rates) -> f64 {
+        self.arrive(part, rates);
+        self.stations[part].admitted * self.stations[part].processed
+    }
 
     /// The limiters and the pool of an edge.
-    fn leave(&mut self, from: usize, edge: usize, per_s: f64) {
-        let (attempt_ms, mut passed) = (self.traffic[edge].attempt_ms, 1.0);
-        let is_limited = self.unlimited.is_none();
-        for gate in self.model.links[edge].policy.gates.iter().filter(|gate| is_limited || gate.is_rate_limiter()) {
-            passed *= self.pass(gate, from, Some(edge), per_s * passed, attempt_ms).share;
+    fn leave(&mut self, edge: usize, per_s: f64) -> f64 {
+        let link = &self.model.links[edge];
+        let attempt_ms = self.traffic[edge].attempt_ms;
+        let mut passed = 1.0;
+        for gate in &link.policy.gates {
+            if self.unlimited.is_none() || gate.is_rate_limiter() {
+                passed *= self.pass(gate, link.edge.from, Some(edge), per_s * passed, attempt_ms).share;
+            }
         }
-        self.traffic[edge] = Traffic { per_s, passed, attempt_ms };
+        self.traffic[edge] = Traffic { per_s, attempt_ms };
+        passed
+    }
+
+    fn attempts(&self, source: usize, edge: usize) -> f64 {
+        self.attempts[source][edge]
+    }
+
+    fn is_cold(&self, edge: usize) -> bool {
+        self.model.caches_of_edge(edge).iter().any(|cache| {
+            let condition = self.state.conditions[*cache];
+            let holder = self.model.holder(*cache).unwrap_or(*cache);
+            let is_missed = self.stations[*cache].is_missed || self.stations[holder].is_missed;
+            is_missed || condition.stop.is_some() || condition.slow == Some(Slowdown::Hang)
+        })
     }
 }

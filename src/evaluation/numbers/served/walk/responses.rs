@@ -5,22 +5,21 @@ use crate::evaluation::numbers::served::gate::Gate;
 use crate::evaluation::numbers::served::model::Part;
 use crate::evaluation::numbers::served::policy::{Called, Policy};
 use crate::evaluation::numbers::served::reply::{Reply, Stall, beyond_percentiles, either, least_mean};
-use crate::evaluation::numbers::served::source::Use;
 use crate::evaluation::numbers::served::{BY_CHANCE, Backlog, Cause, FailingCall, Requests, Slowdown};
-use crate::model::system::admitted::exceeds;
 use crate::model::system::callees::EdgeKind;
+use crate::model::system::load::{Use, exceeds};
 
 impl Walk<'_> {
-    /// The third step. Returns whether a time or a number of attempts that raises the load has grown.
+    /// Returns whether a time or a number of attempts that raises the load has grown.
     pub(super) fn return_responses(&mut self) -> bool {
         let (model, mut has_grown) = (self.model, false);
-        for &i in model.order.iter().rev() {
+        for &i in model.routes.order.iter().rev() {
             let (mut weights, mut held_ms, mut good, mut answered, mut stall) = (0.0, 0.0, 0.0, 0.0, Stall::default());
             let least_ms = least_mean(&model.parts[i].percentiles, f64::INFINITY);
             for source in (0..model.sources.len()).filter(|source| model.sources[*source].reaches[i]) {
                 let (inner, grown) = self.respond(source, i);
                 let reply = self.seen_by_callers(i, inner);
-                let weight = self.rates[source][i].max(1e-9);
+                let weight = self.rates.by_source[source][i].max(1e-9);
                 (weights, held_ms, good) =
                     (weights + weight, held_ms + weight * inner.held_ms().max(least_ms), good + weight * inner.good());
                 answered += weight * reply.good();
@@ -132,7 +131,7 @@ impl Walk<'_> {
             return Reply::FAILED;
         }
         let station = self.stations[i];
-        let held = self.model.parts[i].held_by.map(|holder| self.stations[holder]).filter(|own| own.admitted > 0.0);
+        let held = self.model.holder(i).map(|holder| self.stations[holder]).filter(|own| own.admitted > 0.0);
         let passed = station.admitted
             * if self.model.at[i].kind == "queue" { 1.0 } else { station.processed }
             * held.map_or(1.0, |holder| holder.processed);

@@ -6,7 +6,7 @@ use crate::evaluation::numbers::ramp::Ramp;
 use crate::evaluation::numbers::sizing::drain;
 use crate::evaluation::numbers::sizing::measure::{Measure, number, rate, time};
 use crate::evaluation::numbers::sizing::{NeededRate, Resource, Row, Subject, Weight};
-use crate::model::system::admitted::exceeds;
+use crate::model::system::load::exceeds;
 use crate::text::count;
 
 /// Messages that arrive faster than they are processed.

@@ -11,7 +11,7 @@ use super::services::Partitions;
 use super::stores::HOT;
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::Gate;
-use crate::model::system::admitted::exceeds;
+use crate::model::system::load::exceeds;
 use crate::text::count;
 use crate::text::number::{roughly, rounded};
 

@@ -1,13 +1,11 @@
-//! How loaded each part is at the peak. Rules, numbers, the map, the document and the simulation all read it here.
-//!
-//! `flow` gives the demand, which no limit lowers, and `admitted` passes it through limiters, pools and queues.
+//! The load of a service against its capacity.
 
-use super::admitted::{Load, exceeds};
-use super::fact::Origin;
-use super::facts::{CacheView, CallView, ServiceView};
-use super::provenance::Provenance;
+use super::{Load, exceeds};
 use crate::collect::CollectVec;
 use crate::model::brief::{Fraction, Rate};
+use crate::model::system::fact::Origin;
+use crate::model::system::facts::{CacheView, CallView, ServiceView};
+use crate::model::system::provenance::Provenance;
 
 /// The load of a service against its capacity, in requests per second and for first attempts only.
 #[derive(Debug, Clone, Default)]
@@ -28,9 +26,9 @@ pub(crate) struct ServiceLoad {
     pub inputs: Provenance,
 }
 
-/// The load if it is not the demand: a limit has lowered it, or a queue with a stated `rate_in` adds to it.
+/// The load if it is not the demand of the calls: a limit has lowered it, or a queue states another rate.
 fn other_than(demand: f64, load: Option<&Load>) -> Option<&Load> {
-    load.filter(|load| load.limited || exceeds(load.peak, demand))
+    load.filter(|load| load.limited || exceeds(load.peak, demand) || exceeds(demand, load.peak))
 }
 
 fn limited(demand: f64, load: Option<&Load>) -> f64 {
@@ -79,12 +77,12 @@ impl<'a> ServiceView<'a> {
         !self.is_store()
             && !self.is_external()
             && *self.stated().role() != Some(crate::model::brief::ServiceRole::Client)
-            && self.system().set_aside(&self.at.field("capacity")) != Some(super::Origin::NotApplicable)
+            && self.system().set_aside(&self.at.field("capacity")) != Some(Origin::NotApplicable)
     }
 
     /// Whether the rate of its queue is its limit: a stated one, or that of its stated consumers.
     pub(crate) fn has_rate_of_queue(&self) -> bool {
-        let is_own = |q: super::facts::QueueView<'_>| {
+        let is_own = |q: crate::model::system::facts::QueueView<'_>| {
             let is_counted = || q.stated().consumers().is_some() && self.busy_time().is_some();
             (q.stated().rate_out().is_some() || is_counted()) && q.worker().is_some_and(|own| own.id == self.id)
         };
@@ -97,7 +95,7 @@ impl<'a> ServiceView<'a> {
     }
 
     /// `load().admitted`, for the defaults that `load` itself needs.
-    pub(super) fn admitted_peak(&self) -> Option<f64> {
+    pub(in crate::model::system) fn admitted_peak(&self) -> Option<f64> {
         Some(limited(self.load_peak()?, self.admitted()))
     }
 
@@ -131,8 +129,7 @@ impl CallView<'_> {
 impl CacheView<'_> {
     /// The lookups per second behind the limits of its service.
     pub(crate) fn admitted_peak(&self) -> Option<f64> {
-        let (w, on) = (self.system(), self.raw.on.as_ref()?);
-        let host = w.service(on).or_else(|| w.call(on)?.caller())?;
+        let host = self.host()?;
         Some(self.asked()? * (host.admitted_peak()? / host.load_peak()?))
     }
 }
