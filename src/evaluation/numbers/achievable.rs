@@ -1,6 +1,6 @@
 //! Whether the design can meet each objective, with the reason.
 
-use super::availability::needed;
+use super::availability::{factors, needed};
 use super::fact::FieldRef;
 use super::facts::{QueueView, SloView, WorkloadView};
 use super::figure::{Amount, Figure, show_availability, show_ms, show_short};
@@ -172,7 +172,6 @@ fn availability(
         );
     }
     let (up, down, total) = (up - outages, down + outages, total + outages);
-    let remark = f.remark.as_deref().map(|r| r.split("; ").next().unwrap_or(r)).unwrap_or_default();
     let has = Some(Given::exactly(show_availability(up, down)));
     if total > allowed * (1.0 + 1e-9)
         && let Some(needed) = needed(w, x, objective + failover)
@@ -204,7 +203,8 @@ fn availability(
         let lost = show_ms(failover * YEAR_MS);
         (Verdict::NotAchievable, has, phrase!("without failovers, which add {lost} per year"))
     } else {
-        (Verdict::NotAchievable, has, remark.to_owned().into())
+        let found = factors(w, x, super::copies::all_copies(w), &mut Provenance::new());
+        (Verdict::NotAchievable, has, found.and_then(|found| found.weakest()).unwrap_or_default())
     }
 }
 

@@ -33,7 +33,7 @@ pub(super) fn idempotency_key(site: &Site<'_>) -> Option<Rewrite> {
     };
     // A value can be an example, such as 7, which would give all real requests one key.
     let names = names.join(" and ");
-    let words = format!("in {}, send {names} as the idempotency key, if {} takes one", site.name(), request.part.text);
+    let words = format!("send {names} as the idempotency key, if {} takes one", request.part.text);
     Some(site.rewrite(Cost::Key, words, vec![splice]))
 }
 
@@ -45,6 +45,6 @@ pub(super) fn message_key(site: &Site<'_>) -> Option<Rewrite> {
     let place = arguments.iter().skip(1).position(|one| site.identifies(one))? + 1;
     let written = request.text.behind(&message.text)?.list()?;
     let (first, key) = (&written[0], &written[place]);
-    let words = format!("in {}, partition {} by {}", site.name(), message.text, arguments[place].0.text);
+    let words = format!("partition {} by {}", message.text, arguments[place].0.text);
     Some(site.rewrite(Cost::Key, words, vec![replacement(first, &key.text), replacement(key, &first.text)]))
 }

@@ -20,7 +20,7 @@ pub(super) fn in_step(site: &Site<'_>) -> Option<Rewrite> {
     let request = site.item.request().filter(|_| site.is_in_transaction())?;
     site.store(&request.part).filter(|(_, store)| store.engine == Engine::PostgreSql)?;
     let splices: Vec<_> = start_times(&request.text).map(|(old, new)| replacement(&old, new)).collect();
-    let words = format!("in {}, use clock_timestamp(), since now() is the start of the transaction", site.name());
+    let words = "use clock_timestamp(), since now() is the start of the transaction".to_owned();
     (!splices.is_empty()).then(|| site.rewrite(Cost::InPlace, words, splices))
 }
 

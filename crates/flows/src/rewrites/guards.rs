@@ -59,8 +59,7 @@ impl Site<'_> {
             None => insertion(write.end(), format!(" where {added}")),
         };
         let words = format!(
-            "in {}, write to {} only if {added}{}",
-            self.name(),
+            "write to {} only if {added}{}",
             write.table,
             if fails && self.item.binds.is_empty() { ", else fail" } else { "" }
         );
@@ -93,7 +92,7 @@ pub(super) fn in_place(site: &Site<'_>) -> Option<Rewrite> {
     write.assignments().into_iter().find_map(|(column, value)| {
         let (old, rest) = value.behind(":")?.word();
         (!rest.is_empty() && read.bound().contains(&(column.clone(), old.name()))).then(|| {
-            let words = format!("in {}, let the update calculate {column} from the stored value", site.name());
+            let words = format!("let the update calculate {column} from the stored value");
             site.rewrite(Cost::InPlace, words, vec![(value.at.offset..old.end(), column)])
         })
     })
@@ -155,7 +154,7 @@ pub(super) fn only_if_absent(site: &Site<'_>) -> Option<Rewrite> {
         [vec![replacement(value, format!("{} nx", value.text))], site.failing_if(|name| format!("not {name}"))];
     Some(site.rewrite(
         Cost::Condition,
-        format!("in {}, set {} only if it is absent", site.name(), key.text),
+        format!("set {} only if it is absent", key.text),
         splices.concat(),
     ))
 }

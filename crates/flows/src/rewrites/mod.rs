@@ -35,7 +35,7 @@ pub struct Rewrite {
     pub source: Source,
     /// The whole new text.
     pub text: String,
-    /// "lock the row of seats that book reads".
+    /// Without its flow: "read seats with `for update`".
     pub words: String,
     pub cost: Cost,
 }
@@ -122,10 +122,6 @@ fn with_statement(store: &Store, statement: &str) -> Option<String> {
 }
 
 impl Site<'_> {
-    fn name(&self) -> &str {
-        &self.design.flows[self.flow].name
-    }
-
     fn steps(&self) -> &str {
         &self.design.flows[self.flow].steps
     }

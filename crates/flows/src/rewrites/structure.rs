@@ -48,7 +48,7 @@ impl Site<'_> {
 
 pub(super) fn leader_read(site: &Site<'_>) -> Option<Rewrite> {
     let request = site.item.request().filter(|request| request.at_replica)?;
-    let words = format!("in {}, read from the leader of {}", site.name(), request.part.text);
+    let words = format!("read from the leader of {}", request.part.text);
     Some(site.rewrite(Cost::LeaderRead, words, vec![(request.part.end()..request.text.at.offset, ": ".to_owned())]))
 }
 
@@ -56,7 +56,7 @@ pub(super) fn row_lock(site: &Site<'_>) -> Option<Rewrite> {
     let read = Clauses::of(site.item, &["select"]).filter(|read| read.behind("for").is_none())?;
     let (lock, words) = (
         vec![insertion(read.end(), " for update")],
-        format!("in {}, read {} with `for update`", site.name(), read.table),
+        format!("read {} with `for update`", read.table),
     );
     Some(if site.is_in_transaction() {
         site.rewrite(Cost::RowLock, words, lock)
@@ -67,7 +67,7 @@ pub(super) fn row_lock(site: &Site<'_>) -> Option<Rewrite> {
 
 pub(super) fn transaction(site: &Site<'_>) -> Option<Rewrite> {
     let part = &site.item.request().filter(|_| !site.is_in_transaction())?.part;
-    let words = format!("in {}, begin a transaction before \"{}\"", site.name(), summary(site.item));
+    let words = format!("begin a transaction before \"{}\"", summary(site.item));
     Some(site.rewrite(Cost::Transaction, words, site.wrapped(part)?))
 }
 
@@ -75,8 +75,7 @@ pub(super) fn level(site: &Site<'_>, higher: Level) -> Option<Rewrite> {
     let Kind::Transaction { store, level, .. } = &site.item.kind else { return None };
     (level.unwrap_or(site.store(store)?.1.default_level) < higher).then(|| {
         let words = format!(
-            "in {}, use the level {}, at which a conflict fails the transaction and needs a retry",
-            site.name(),
+            "use the level {}, at which a conflict fails the transaction and needs a retry",
             higher.words()
         );
         site.rewrite(Cost::Level, words, vec![(store.end()..site.item.line.end(), format!(" {}:", higher.words()))])
@@ -91,7 +90,7 @@ pub(super) fn behind_commit(site: &Site<'_>) -> Option<Rewrite> {
     (store.name() != request.part.name() && !site.rest.iter().any(|later| depends(later, site.item))).then(|| {
         let lines = site.lines(site.item);
         let moved = format!("\n{}{}", site.indent(parent), &site.steps()[site.item.line.at.offset..lines.end]);
-        let words = format!("in {}, move \"{}\" behind the commit", site.name(), summary(site.item));
+        let words = format!("move \"{}\" behind the commit", summary(site.item));
         site.rewrite(
             Cost::BehindCommit,
             words,
@@ -109,7 +108,7 @@ pub(super) fn swap(site: &Site<'_>) -> Option<Rewrite> {
     (can_move(first) && can_move(second) && !depends(second, first) && !depends(first, second)).then(|| {
         let is_effect = first.request().is_some_and(|request| matches!(request.form, Form::Named { .. }));
         let risk = if is_effect { ", although a crash between them then leaves the second undone" } else { "" };
-        let words = format!("in {}, put \"{}\" before \"{}\"{risk}", site.name(), summary(second), summary(first));
+        let words = format!("put \"{}\" before \"{}\"{risk}", summary(second), summary(first));
         let text = |item| site.steps()[site.lines(item)].to_owned();
         site.rewrite(Cost::Swap, words, vec![(site.lines(first), text(second)), (site.lines(second), text(first))])
     })
@@ -126,7 +125,7 @@ pub(super) fn lock_beside_foreign_key(site: &Site<'_>) -> Option<Rewrite> {
         .iter()
         .filter_map(|item| schema.find("public", &Name::new(&Clauses::of(item, &["insert"])?.table).key));
     children.find(|&child| schema.tables[child].references().any(|(_, own)| own.parent.name.key == parent))?;
-    let words = format!("in {}, read {} with `for no key update`", site.name(), read.table);
+    let words = format!("read {} with `for no key update`", read.table);
     Some(site.rewrite(Cost::RowLock, words, vec![insertion(read.end(), " for no key update")]))
 }
 
@@ -136,6 +135,6 @@ pub(super) fn claim_lock(site: &Site<'_>) -> Option<Rewrite> {
     let words = text.identifiers();
     let count = &words.windows(2).find(|pair| pair[0].name() == "limit")?[1];
     text.slice(count.end() - text.at.offset..text.text.len()).behind(")")?;
-    let words = format!("in {}, pick the rows with `for update skip locked`", site.name());
+    let words = "pick the rows with `for update skip locked`".to_owned();
     Some(site.rewrite(Cost::RowLock, words, vec![insertion(count.end(), " for update skip locked")]))
 }

@@ -1,6 +1,6 @@
 //! The edits that are worth a try: of steps, of tables, and of the settings of stores and queues.
 
-use dsbench_flows::Design;
+use dsbench_flows::{Design, Source};
 use dsbench_flows::design::{Delivery, Ordering};
 use dsbench_flows::rewrites::{Cost, rewrites};
 
@@ -16,7 +16,8 @@ pub(super) fn single(brief: &Brief, flows: &[usize]) -> Vec<Repair> {
     let Some(design) = system.flow_design() else { return Vec::new() };
     let of_texts = flows.iter().flat_map(|&flow| rewrites(&design, flow)).map(|one| Repair {
         edits: vec![Edit::set(System::field_of(&design, one.source).to_string(), one.text)],
-        words: one.words,
+        flow: if let Source::Steps(flow) = one.source { Some(design.flows[flow].name.clone()) } else { None },
+        actions: one.words,
         cost: one.cost,
     });
     let mut all: Vec<Repair> = of_texts.chain(settings(&system, &design)).filter(is_new()).collect_vec();
@@ -31,7 +32,9 @@ pub(super) fn pairs<'a>(
 ) -> impl Iterator<Item = Repair> + 'a {
     let all = singles.iter().flat_map(move |first| {
         let seconds = with_edits(brief, &first.edits).map(|changed| single(&changed, flows)).unwrap_or_default();
-        seconds.into_iter().map(move |Repair { words, mut edits, cost }| {
+        seconds.into_iter().map(move |second| {
+            let words = if second.flow == first.flow { second.actions.clone() } else { second.words() };
+            let Repair { mut edits, cost, .. } = second;
             let kept: Vec<Edit> = first
                 .edits
                 .iter()
@@ -40,9 +43,8 @@ pub(super) fn pairs<'a>(
                 .collect_vec();
             edits.extend(kept);
             edits.order_by_key(|edit| edit.path().to_owned());
-            let same_flow = words.split_once(", ").filter(|(start, _)| first.words.starts_with(&format!("{start}, ")));
-            let words = same_flow.map_or(words.as_str(), |(_, rest)| rest);
-            Repair { words: format!("{}, and {words}", first.words), edits, cost: cost.max(first.cost) }
+            let actions = format!("{}, and {words}", first.actions);
+            Repair { flow: first.flow.clone(), actions, edits, cost: cost.max(first.cost) }
         })
     });
     all.filter(is_new())
@@ -88,6 +90,6 @@ fn settings(system: &System<'_>, design: &Design) -> Vec<Repair> {
     of_stores
         .chain(of_queues)
         .filter(|(_, edits)| edits.first().is_some_and(|edit| system.unavailable(edit).is_none()))
-        .map(|(words, edits)| Repair { words, edits, cost: Cost::Setting })
+        .map(|(actions, edits)| Repair { flow: None, actions, edits, cost: Cost::Setting })
         .collect_vec()
 }

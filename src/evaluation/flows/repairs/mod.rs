@@ -25,10 +25,21 @@ const BATCH: usize = 4;
 
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Repair {
-    pub words: String,
+    /// The flow whose steps the first action changes.
+    flow: Option<String>,
+    actions: String,
     /// Empty if it only ends the race that needs no fault.
     pub edits: Vec<Edit>,
     pub cost: Cost,
+}
+
+impl Repair {
+    pub fn words(&self) -> String {
+        match &self.flow {
+            Some(flow) => format!("in {flow}, {}", self.actions),
+            None => self.actions.clone(),
+        }
+    }
 }
 
 /// The violations that one repair must end.

@@ -1,6 +1,6 @@
 //! D04: the availability of a workload with everything that it needs.
 
-use super::factors::{composite, factors, needed, needed_by};
+use super::factors::{composite, factors, needed};
 use crate::evaluation::numbers::copies::all_copies;
 use crate::evaluation::numbers::prelude::*;
 use crate::formulas::availability::Availability;
@@ -40,14 +40,7 @@ fn compute(w: &System<'_>, out: &mut Figures) {
         };
         let f = out.push(part, &workload.at, total, &t);
         f.aim(target).tell(|| needed.map_or_else(String::new, |n| format!("{n} to meet the objective")));
-        if let Some(weakest) = found.parts.iter().max_by(|a, b| a.cost().total_cmp(&b.cost())) {
-            let (a, by) = (weakest.up, needed_by(weakest.share));
-            let (name, up) = (found.called(weakest), show_availability(a.up(), a.down()));
-            f.tell(|| match found.parts.len() {
-                1 => format!("{name} alone has {up}{by}"),
-                n => format!("weakest of {n}: {name} {up}{by}"),
-            });
-        }
+        f.tell(|| found.weakest().unwrap_or_default().into_string());
         f.list("needed by only some requests", found.parts.iter().filter(|p| p.share < 1.0), |p| {
             format!("{} ({}%)", found.called(p), show_short(p.share * 100.0))
         });

@@ -52,6 +52,19 @@ impl Factors<'_> {
         let alike = self.parts.iter().filter(|p| p.name == part.name).count();
         if alike > 1 { format!("{} {}", part.kind, part.name) } else { part.name.to_owned() }
     }
+
+    /// The part that costs the most availability, in words.
+    pub fn weakest(&self) -> Option<Phrase> {
+        let part = self.parts.iter().max_by(|a, b| a.cost().total_cmp(&b.cost()))?;
+        let has_namesake = self.parts.iter().filter(|other| other.name == part.name).count() > 1;
+        let name = if has_namesake { phrase!("{} {}", part.kind, Named(part.name)) } else { Phrase::of(Named(part.name)) };
+        let up = show_availability(part.up.up(), part.up.down());
+        let by = needed_by(part.share);
+        Some(match self.parts.len() {
+            1 => phrase!("{name} alone has {up}{by}"),
+            n => phrase!("weakest of {n}: {name} {up}{by}"),
+        })
+    }
 }
 
 /// A dataset whose availability cannot be calculated.

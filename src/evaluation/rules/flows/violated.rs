@@ -13,7 +13,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let repairs = bounded(w).repairs_in(w, invariant);
         // The bounds that follow these words are no part of the task.
         for repair in &repairs {
-            finding.trace.attach(FixWords { action: Phrase::from(&repair.words), ..FixWords::default() });
+            finding.trace.attach(FixWords { action: Phrase::from(repair.words()), ..FixWords::default() });
         }
         Finding { fixes: fixes_of_repairs(w, invariant, repairs), ..finding }
     });
@@ -28,7 +28,7 @@ pub(crate) fn fixes_of_repairs(w: &System<'_>, invariant: &Judged, repairs: Vec<
         };
         let text = repairs.first().map_or_else(
             || none.to_owned(),
-            |partial| format!("for the race without a fault: {}. Other ways to fail remain", partial.words),
+            |partial| format!("for the race without a fault: {}. Other ways to fail remain", partial.words()),
         );
         return vec![Fix { text, edits: Vec::new(), weight: 3, touches: Touches::Design }];
     }
@@ -39,7 +39,9 @@ pub(crate) fn fixes_of_repairs(w: &System<'_>, invariant: &Judged, repairs: Vec<
 const LONGEST: usize = 199;
 
 /// With its row in the change list, since the code has yet to follow the steps.
-fn fix(brief: &Brief, invariant: &Judged, Repair { words, mut edits, cost }: Repair) -> Fix {
+fn fix(brief: &Brief, invariant: &Judged, repair: Repair) -> Fix {
+    let words = repair.words();
+    let Repair { mut edits, cost, .. } = repair;
     let parts: Vec<Vec<&str>> = edits.iter().map(|edit| edit.path().split('.').collect_vec()).collect_vec();
     let service = |flow: &str| brief.flow.get(flow).and_then(|flow| flow.service.as_deref());
     let targets: indexmap::IndexSet<&str> =
