@@ -69,7 +69,7 @@ fn a_pool_is_compared_with_rate_times_time() {
             ("call.c.async = true; workload.w.rate_avg = '100/s'", None, ""),
             ("cache.k.on = 'c'; cache.k.hit_ratio = 0.9", None, ""),
             ("cache.k.on = 'c'", Some(Open), ""),
-            (&format!("call.c.max_concurrency = 20; {SLOW}; failure.f.magnitude = '1s'"), Some(Error), "300 requests"),
+            (&format!("call.c.max_concurrency = 20; {SLOW}; failure.f.magnitude = '1s'"), Some(Error), "330 requests"),
         ],
     );
 }

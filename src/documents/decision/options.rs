@@ -363,8 +363,10 @@ fn difference(column: Column, new: &Cell, old: &Cell) -> Option<String> {
         Column::Lost if new.rank > old.rank => "loses the most recent writes in a failover".to_owned(),
         Column::Lost => "loses no acknowledged writes".to_owned(),
         Column::Failover => format!("a failover takes {} instead of {}", new.text, old.text),
-        Column::Losses => format!("tolerates the loss of {} machines instead of {}", new.text, old.text)
-            .replace("one machines", "one machine"),
+        Column::Losses => {
+            let machines = crate::text::agree(-new.rank, "machine", "machines");
+            format!("tolerates the loss of {} {machines} instead of {}", new.text, old.text)
+        }
         Column::Traffic => format!("sends {} between regions instead of {}", new.text, old.text),
     })
 }

@@ -71,9 +71,7 @@ pub(crate) fn consequence(w: &System<'_>, risk: &Risk) -> String {
 /// The same in front of a list of steps, which it does not repeat.
 pub(crate) fn consequence_before(w: &System<'_>, risk: &Risk, steps: &[Phrase]) -> String {
     let harm = risk.consequence(w);
-    let harm =
-        &harm.part(0..harm.strip_suffix(&format!(": {}", Phrase::separated(steps, "; "))).unwrap_or(&harm).len());
-    let mut sentences = vec![sentence(w, harm)];
+    let mut sentences = vec![sentence(w, if steps.is_empty() { harm } else { harm.without_details() })];
     sentences.extend(risk.elsewhere(w).map(|others| sentence(w, &others)));
     for further in risk.further_harms(w).into_iter().take(2) {
         sentences.push(sentence(w, phrase!("also, {further}")));

@@ -26,6 +26,8 @@ const MOST_NODES: usize = 22;
 struct Chart {
     nodes: IndexMap<(char, &'static str), String>,
     edges: IndexSet<(usize, String, usize)>,
+    /// The stores to which a cache sends its misses.
+    cached: IndexSet<usize>,
 }
 
 impl Chart {
@@ -112,6 +114,7 @@ impl Chart {
                 // A service that calls the store itself also fetches its misses there.
                 if !self.connects(from, store) {
                     self.edge(cache, "-->", "misses", store);
+                    self.cached.insert(store);
                 }
             }
         }
@@ -121,7 +124,7 @@ impl Chart {
             }
             if self.nodes.len() < MOST_NODES || self.nodes.contains_key(&('d', d.id.text())) {
                 let store = self.dataset(&d);
-                let cached = self.edges.iter().any(|(_, arrow, to)| *to == store && arrow.contains("misses"));
+                let cached = self.cached.contains(&store);
                 self.implied(from, if cached { "writes" } else { "" }, store);
             }
         }

@@ -14,7 +14,7 @@ use crate::text::number::{about, amount, roughly, whole_percent};
 use crate::text::some_of;
 
 /// In the order in which they are suspected.
-const ALL_KINDS: [K; 4] = [K::Capacity, K::RetryOn, K::ProbeTimeout, K::ServiceTime];
+const ALL_KINDS: [K; 6] = [K::Capacity, K::RetryOn, K::Attempts, K::HitRatio, K::ProbeTimeout, K::ServiceTime];
 /// The halvings of a range, which find a threshold to 3% of it.
 const STEPS: usize = 5;
 
@@ -78,7 +78,7 @@ impl Question<'_> {
             if end.recovers != recovers {
                 let mut condition = self.condition(kind, base, end)?;
                 if base != Assumed::MILD {
-                    let more = design.unstated.iter().filter(|one| one.kind == K::RetryOn && kind != K::RetryOn);
+                    let more = design.unstated.iter().filter(|one| one.kind.is_of_retries() && !kind.is_of_retries());
                     let more = more.map(|one| one.at).collect_vec();
                     condition.text += if more.is_empty() { "" } else { ", or if no timeout is retried" };
                     condition.fields.extend(more);
@@ -92,7 +92,7 @@ impl Question<'_> {
     /// `end` is the run at the far end of the range of a kind, whose verdict differs from that at the near end.
     fn condition(&self, kind: K, base: Assumed, end: Sample) -> Result<Condition, Error> {
         let (mut near, mut far) = (0.0, 1.0);
-        for _ in (0..STEPS).filter(|_| matches!(kind, K::Capacity | K::ServiceTime)) {
+        for _ in (0..STEPS).filter(|_| matches!(kind, K::Capacity | K::ServiceTime | K::HitRatio)) {
             let middle = f64::midpoint(near, far);
             let is_far = self.sample(base.with(kind, middle))?.recovers == end.recovers;
             *(if is_far { &mut far } else { &mut near }) = middle;
@@ -106,7 +106,8 @@ impl Question<'_> {
         open.swap(0, first);
         let one = *open[0];
         // Below the lowest utilisation that was tried, only a part without a limit is known to recover.
-        let at_limit = Design::assuming(self.w, base.with(kind, if safe > 0.0 { safe } else { far }))?;
+        let place = if safe > 0.0 || kind == K::HitRatio { safe } else { far };
+        let at_limit = Design::assuming(self.w, base.with(kind, place))?;
         let limit = at_limit.unstated.iter().find(|other| other.at == one.at).and_then(|other| other.value);
         let (name, limit, used) = (design.stations[one.station].name(), limit.unwrap_or(0.0), one.value.unwrap_or(0.0));
         let (text, assumption) = match kind {
@@ -129,11 +130,23 @@ impl Question<'_> {
                 let calls = open.iter().filter_map(|one| one.at.id);
                 (format!("timeouts are not retried by {}", some_of(calls, 2)), "retries after timeouts".to_owned())
             }
+            K::Attempts => {
+                let calls = open.iter().filter_map(|one| one.at.id);
+                (
+                    format!("timeouts are not retried by {}", some_of(calls, 2)),
+                    "3 attempts, also after timeouts".to_owned(),
+                )
+            }
+            K::HitRatio => (
+                format!("the hit ratio of {} is at least {}", one.at.name(), whole_percent(limit)),
+                "an empty cache".to_owned(),
+            ),
             K::ProbeTimeout => {
                 (format!("the probes of {name} do not wait behind its requests"), "a probe timeout of 1s".to_owned())
             }
         };
-        let fields = open.iter().take(if kind == K::RetryOn { usize::MAX } else { 1 }).map(|one| one.at).collect_vec();
+        let fields =
+            open.iter().take(if kind.is_of_retries() { usize::MAX } else { 1 }).map(|one| one.at).collect_vec();
         Ok(Condition { fields, text, room: if is_reversed { 1.0 - safe } else { safe }, assumption, failing })
     }
 }

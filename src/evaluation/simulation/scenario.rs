@@ -3,7 +3,7 @@
 use dsbench_simulation::Log;
 
 use super::backlog::Backlog;
-use super::build::{Design, StationPart, UnstatedKind, bottlenecks, defaults, not_modelled};
+use super::build::{Assumed, Design, StationPart, UnstatedKind, bottlenecks, defaults, not_modelled};
 use super::cause::{Culprit, cause};
 use super::dependence::{Dependence, Question};
 use super::experiment::{Experiment, Size, struck};
@@ -83,6 +83,8 @@ pub struct Scenario {
     lacks_capacity: bool,
     /// Messages that still wait when requests succeed again.
     backlog: Option<Backlog>,
+    /// The values of its runs for the fields that are not stated.
+    assumed: Assumed,
 }
 
 impl Scenario {
@@ -195,9 +197,20 @@ fn verdict_of(
 
 /// Simulates a fault once for each seed.
 pub fn simulate(w: &System<'_>, fault: &Fault, options: &Options, control: &Control<'_>) -> Result<Scenario, Error> {
-    let whole = Design::new(w)?;
+    // The numbers are those for the values of the tables. If that design fails, the most favourable one gives the verdict.
+    let mut assumed = Assumed::COMPLETED;
+    let mut whole = Design::assuming(w, assumed)?;
     let watch = options.watch.as_deref().map(|name| watched(w, &whole, name)).transpose()?;
-    let (experiment, logs) = Experiment::decide(w, &whole, fault, options, control)?;
+    let mut decided = Experiment::decide(w, &whole, fault, options, control);
+    let recovers = |(experiment, logs): &(Experiment, Vec<Log>)| {
+        experiment.design.overloaded().is_none() && logs.iter().all(|log| experiment.recovers(log))
+    };
+    if whole.unstated.iter().any(|one| assumed.of(one.kind) > 0.0) && !decided.as_ref().is_ok_and(recovers) {
+        assumed = Assumed::MILD;
+        whole = Design::assuming(w, assumed)?;
+        decided = Experiment::decide(w, &whole, fault, options, control);
+    }
+    let (experiment, logs) = decided?;
     let Experiment { design, plan } = &experiment;
     let (verdict, telling) = verdict_of(&experiment, &logs, options.seed, control)?;
     let (middle, recovery) = median(&experiment, &logs);
@@ -218,7 +231,6 @@ pub fn simulate(w: &System<'_>, fault: &Fault, options: &Options, control: &Cont
         Verdict::Sometimes => "does not always recover".to_owned(),
         Verdict::Undecided | Verdict::Recovers => recovery_words(recovery),
     };
-    let is_size = |kind| matches!(kind, UnstatedKind::Capacity | UnstatedKind::ServiceTime);
     let seeded = logs.iter().zip(0..);
     let mut scenario = Scenario {
         fault: fault.clone(),
@@ -234,7 +246,7 @@ pub fn simulate(w: &System<'_>, fault: &Fault, options: &Options, control: &Cont
         recovery_ms: (verdict == Verdict::Recovers).then_some(recovery),
         timeline: Timeline::new(design, fault, logs.iter().find(|log| !experiment.recovers(log)).unwrap_or(middle)),
         scale: design.scale,
-        missing: design.unstated.iter().filter(|one| is_size(one.kind)).map(|one| one.at.to_string()).collect_vec(),
+        missing: design.unstated.iter().filter(|one| one.kind.is_size()).map(|one| one.at.to_string()).collect_vec(),
         defaults: defaults(w, design),
         not_modelled: not_modelled(w, design),
         notes: Vec::new(),
@@ -242,6 +254,7 @@ pub fn simulate(w: &System<'_>, fault: &Fault, options: &Options, control: &Cont
         room: 1.0,
         lacks_capacity: design.unstated.iter().any(|one| one.kind == UnstatedKind::Capacity),
         backlog: None,
+        assumed,
     };
     if verdict != Verdict::Sometimes && design.overloaded().is_none() {
         let question = Question { w, fault, options, control: &control.quiet() };
@@ -257,7 +270,7 @@ pub fn simulate(w: &System<'_>, fault: &Fault, options: &Options, control: &Cont
 impl Scenario {
     /// Replaces the chart, and the numbers of the cause of a failure, by those of one larger run with the same verdict.
     pub(crate) fn sharpened(mut self, w: &System<'_>, options: &Options, control: &Control<'_>) -> Result<Self, Error> {
-        let larger = Experiment::sized(w, &Design::new(w)?, &self.fault, options, Size::Shown)?;
+        let larger = Experiment::sized(w, &Design::assuming(w, self.assumed)?, &self.fault, options, Size::Shown)?;
         // The text gives the size of a backlog that drains, which the chart of another run would contradict.
         let is_replaceable = match self.verdict {
             Verdict::DoesNotRecover => true,
@@ -361,8 +374,8 @@ fn notes(s: &Scenario, design: &Design) -> Vec<String> {
         let range = if s.lacks_capacity { ", a capacity up to a peak utilisation of 80%" } else { "" };
         notes.push(format!("Not stated: {names}. {both} tried at both ends of the plausible range{range}."));
     }
-    let is_choice = |kind| matches!(kind, UnstatedKind::RetryOn | UnstatedKind::ProbeTimeout);
-    let choices = design.unstated.iter().filter(|one| is_choice(one.kind)).map(|one| one.at).collect_vec();
+    let choices =
+        design.unstated.iter().filter(|one| UnstatedKind::CHOICES.contains(&one.kind)).map(|one| one.at).collect_vec();
     if !choices.is_empty() && s.has_limit() {
         notes.push(format!("The highest load and any fixes assume the worst case for {}.", some_of(&choices, 2)));
     }

@@ -76,17 +76,15 @@ impl Gate {
 impl CallView<'_> {
     /// Its stated `max_concurrency`; None without the latency of the callee.
     pub(crate) fn pool(&self) -> Option<Gate> {
+        self.pool_held(&self.held()?)
+    }
+
+    /// The same for calls that take a given time.
+    pub(crate) fn pool_held(&self, held: &Held) -> Option<Gate> {
         self.raw.max_concurrency?;
         let mut t = Provenance::new();
         let (limit, copies) = (t.take(self.max_concurrency())?, Copies::of_callers(self, &mut t)?);
-        Some(Gate::concurrent(self.at.field("max_concurrency"), limit, &self.held()?, copies, t))
-    }
-
-    /// Its pool during a stated slowdown of the callee that users must not notice.
-    pub(crate) fn slowed_pool(&self) -> Option<Gate> {
-        let mut t = Provenance::new();
-        let (limit, copies) = (t.take(self.max_concurrency())?, Copies::of_callers(self, &mut t)?);
-        Some(Gate::concurrent(self.at.field("max_concurrency"), limit, &self.slowed()?, copies, t))
+        Some(Gate::concurrent(self.at.field("max_concurrency"), limit, held, copies, t))
     }
 
     /// Its limiters and its pool.

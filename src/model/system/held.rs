@@ -45,7 +45,7 @@ fn times_in_flight(w: &System<'_>) -> Vec<Times> {
     for link in w.graph.callees_first() {
         let Some(call) = w.call_at(link.call).filter(CallView::is_awaited) else { continue };
         let (Some(caller), Some(callee)) = (call.caller(), all[link.to].held.clone()) else { continue };
-        let (mut waited, in_turn) = (call.until_timeout(callee), call.raw.parallel == Some(false));
+        let (mut waited, in_turn) = (call.until_timeout(callee), call.is_in_turn());
         let made = call.awaited(call.share());
         waited.ms *= if in_turn { made } else { made.min(1.0) };
         let combine = if in_turn { sum } else { longer };

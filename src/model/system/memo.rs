@@ -76,6 +76,8 @@ pub(crate) struct Memo {
     pub healthy: AnyCell,
     /// The effect of each loss on each dataset.
     pub strikes: AnyCell,
+    /// The cases of each failure.
+    pub worlds: AnyCell,
     /// The result of each tolerated failure.
     pub tolerance: AnyCell,
     /// The least time of a request, for each latency objective.

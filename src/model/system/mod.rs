@@ -8,6 +8,7 @@ pub(crate) mod backing;
 mod call_shares;
 pub(crate) mod callees;
 pub(crate) mod clients;
+mod completed;
 pub(crate) mod consistency_levels;
 pub(crate) mod consumers;
 pub mod fact;

@@ -2,13 +2,13 @@
 
 use super::backing::only;
 use super::fact::{FieldRef, Known, Origin, Shown};
-use super::facts::{CallView, FailureView, LimitView, ServiceView};
+use super::facts::{CallView, LimitView, ServiceView};
 use super::gates::Copies;
 use super::held::Held;
 use super::load::{Load, exceeds};
 use super::provenance::Provenance;
 use crate::collect::CollectVec;
-use crate::model::brief::{FailureMode, LimitScope, Or, ResourceLimitKind as Kind, ServiceState, Stance};
+use crate::model::brief::{LimitScope, Or, ResourceLimitKind as Kind, ServiceState};
 use crate::order::Order;
 
 /// Connections that the instances of one caller can open.
@@ -90,19 +90,14 @@ impl<'a> LimitView<'a> {
         }
     }
 
-    /// The requests that use it, and the time for which each does.
+    /// The requests that use it, and their stated time.
     pub(crate) fn requests(&self) -> Option<(&'a Load, Option<Held>)> {
         let s = self.holder().filter(|_| self.raw.kind != Some(Kind::Partition))?;
         match self.used_by() {
             Some(call) => Some((call.admitted()?, call.held())),
             // A pool of a service with several callees belongs to an unknown one of them.
             None if self.raw.kind == Some(Kind::Pool) && !is_leaf(&s) => None,
-            None => {
-                // One thread of a consumer handles a whole batch in that time.
-                let inboxes = self.system().queues_on(s.id).filter(|q| q.worker().is_some());
-                let batch = only(inboxes).and_then(|q| q.raw.batch).filter(|_| self.raw.kind == Some(Kind::Threads));
-                Some((s.admitted()?, s.held().map(|held| Held { ms: held.ms / batch.unwrap_or(1) as f64, ..held })))
-            }
+            None => Some((s.admitted()?, s.held())),
         }
     }
 
@@ -161,20 +156,6 @@ impl<'a> LimitView<'a> {
     }
 }
 
-/// The time for which a call waits during a slowdown of a stated magnitude.
-fn stall(f: &FailureView<'_>, c: &CallView<'_>) -> Option<Held> {
-    let callee = c.callee().filter(|callee| f.is_expected_of(&callee.at))?;
-    let mut trace = Provenance::new();
-    trace.note(f.at.field("mode"), Origin::Stated, Shown::Word(FailureMode::DepSlow.word()));
-    let ms = match f.raw.magnitude? {
-        Or::A(delay) => delay.get(),
-        Or::B(Or::B(Or::B(factor))) => factor * callee.held()?.ms,
-        Or::B(_) => f64::INFINITY,
-    };
-    c.admitted()?;
-    Some(c.until_timeout(Held { ms, trace })).filter(|held| held.ms.is_finite())
-}
-
 impl CallView<'_> {
     fn pool_size(&self) -> Option<Known<u64>> {
         let own =
@@ -200,16 +181,5 @@ impl CallView<'_> {
         let running = self.caller()?.raw.replicas.map_or(instances.least, |now| now as f64);
         let is_capped = self.caller()?.raw.max_replicas.is_some();
         Some(Pool { at, size, instances, running, is_capped, surge: (surge as f64, inputs), unstated_surge })
-    }
-
-    /// Its time in flight during the worst slowdown that has a stated magnitude and must be invisible to users.
-    pub(super) fn slowed(&self) -> Option<Held> {
-        let invisible = |f: &FailureView<'_>| {
-            f.raw.mode == Some(FailureMode::DepSlow)
-                && f.raw.stance == Some(Stance::TolerateTransparent)
-                && f.raw.magnitude.is_some()
-        };
-        let times = self.system().failures().filter(invisible).filter_map(|f| stall(&f, self));
-        times.filter(|held| held.ms > 0.0).max_by(|a, b| a.ms.total_cmp(&b.ms))
     }
 }

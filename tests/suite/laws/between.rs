@@ -107,6 +107,26 @@ fn ordinary_values_for_what_is_left_out_break_no_kept_promise() {
 }
 
 #[test]
+fn no_finding_and_no_row_prints_a_load_that_is_only_a_default() {
+    holds(20, |answer, trial| {
+        let mut unrated = answer.design.clone();
+        for workload in answer.design.entities("workload") {
+            unrated = unrated.without(&format!("{workload}.rate_peak"));
+        }
+        let unrated = Answer::of(unrated);
+        for item in ["findings", "failures", "promises"].into_iter().flat_map(|list| unrated.list(list)) {
+            let words = ["text", "users", "because", "evidence"].map(|key| text(&item[key])).join(" ");
+            let is_invented = ["10000/s", "10,000/s", "10000 requests/s"].iter().any(|rate| words.contains(rate));
+            trial.expect(!is_invented, || words.clone());
+        }
+        for finding in answer.list("findings").iter().filter(|finding| text(&finding["text"]).contains("from 60%")) {
+            let capacity = format!("{}.instance_capacity", text(&finding["entities"][0]));
+            trial.expect(answer.design.get(&capacity).is_some(), || finding.to_string());
+        }
+    });
+}
+
+#[test]
 fn plenty_of_threads_and_connections_help_where_their_lack_is_the_cause() {
     holds(80, |answer, trial| {
         let is_blamed = |row: &&Value| row["cause"]["lacks"] == "concurrency" && answer.serves_its_peak();

@@ -113,7 +113,7 @@ fn a_cache_is_down_until_its_failover_ends() {
         let cache = format!(
             "[dataset.hot]\nproduct = '{product}'\nclass = 'cache'\nreplication.n = 3\n[call.get]\nfrom = 'tracker'\nto = 'hot'"
         );
-        assert_has(&document(&[], &cache), &["No errors after a failover of `hot`; until then it is down"]);
+        assert_has(&document(&[], &cache), &["The same as when `hot` is down, until its failover ends"]);
     }
 }
 

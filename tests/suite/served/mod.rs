@@ -7,6 +7,7 @@ pub mod generated;
 mod interruptions;
 mod load;
 mod missed;
+mod one_load;
 mod ordinary;
 mod stores;
 mod table;

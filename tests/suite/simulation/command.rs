@@ -39,7 +39,8 @@ fn a_sound_design_exits_with_0_and_the_worst_fault_leads() {
     );
     assert!(text.contains("1 other fault:\n  log is down for 10s  recovers at once\n"), "{text}");
     assert!(text.replace('\n', " ").contains("Above that, it does not recover if db is down for 10s."), "{text}");
-    assert!(text.contains("call.web-log.cancel_propagation = false"), "{text}");
+    let unwrapped = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(unwrapped.contains("call.web-log.cancel_propagation = false"), "{text}");
 }
 
 #[test]

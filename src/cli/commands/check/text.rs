@@ -357,7 +357,9 @@ fn effect(page: &mut Page, before: &[Figure], after: &[Figure]) {
     let missed = |f: &Figure| f.distance().is_some_and(|d| d > 0.0);
     let changed = changes(before, after);
     let changed = changed.iter().filter_map(|c| Some((c.before.filter(|f| missed(f))?, c.after?)));
-    let changed = changed.filter(|(before, after)| before.shown() != after.shown());
+    // A default says nothing about the load of this system.
+    let is_unrated = |f: &Figure| f.trace.assumed().any(|input| input.at.field == "rate_peak");
+    let changed = changed.filter(|(before, after)| before.shown() != after.shown() && !is_unrated(before));
     // Two values are hard to compare if their target moves too.
     let rank = |(before, after): &(&Figure, &Figure)| (before.assumed(), before.target != after.target);
     let worst = changed.min_by(|a, b| rank(a).cmp(&rank(b)).then_with(|| by_distance(a.0, b.0)));

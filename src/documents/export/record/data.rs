@@ -200,7 +200,7 @@ pub fn partitioning(s: &Source<'_>) -> Block {
         let p = d.partitioning();
         if d.stated().partitioning().is_none() {
             let cell = field(s, &at);
-            if cell.starts_with("not applicable") {
+            if w.set_aside(&d.at.field("partitioning")) == Some(crate::model::system::Origin::NotApplicable) {
                 block.text(format!("{}: {cell}.", entity(&d.at)));
                 any = true;
             }

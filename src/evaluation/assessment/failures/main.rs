@@ -26,12 +26,21 @@ fn is_candidate(w: &System<'_>, case: &Case) -> bool {
         Kind::Instance => {
             *s.stated().replicas() == Some(1) || w.queues().any(|q| q.worker().is_some_and(|own| own.at == part))
         }
+        Kind::Hangs if w.calls_to(s.id).any(|call| call.is_optional() && outlasts_objective(w, &call)) => true,
         // Its callers may do without it.
         _ => {
             case.is_tolerated
                 || case.kind == Kind::Down && w.calls_to(s.id).any(|call| call.is_awaited() && call.is_optional())
         }
     }
+}
+
+/// Whether requests that wait for a call until its timeout miss a latency objective.
+fn outlasts_objective(w: &System<'_>, call: &CallView<'_>) -> bool {
+    let Some(Or::A(timeout)) = call.stated().timeout() else { return false };
+    let longest = timeout.get() * f64::from(call.stated_retries().unwrap_or(1));
+    let mut objectives = w.slos().filter(|slo| *slo.stated().sli() == Some(Sli::Latency));
+    call.is_awaited() && objectives.any(|slo| slo.stated().threshold().is_some_and(|most| most.get() <= longest))
 }
 
 /// For each caller of a part, whether it has no stated timeout.

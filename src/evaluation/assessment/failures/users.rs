@@ -1,7 +1,7 @@
 //! The effect of a world on the requests of users, in words.
 
 use super::locks;
-use crate::evaluation::numbers::outcome::{Event, Lost, Outcome, Writes};
+use crate::evaluation::numbers::outcome::{Event, Lack, Lost, Outcome, Writes};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::tolerance::demotion;
 use crate::evaluation::numbers::served::{
@@ -110,7 +110,9 @@ pub(super) fn seen(w: &System<'_>, world: &World, result: &Served) -> Seen {
         ));
     }
     if own.is_harmful {
-        own.waits_for.retain(|field| matches!(field.field, "placement" | "replication.placement" | "replicas"));
+        own.waits_for.retain(|field| {
+            matches!(field.field, "placement" | "replication.placement" | "replicas" | "replication.n")
+        });
     }
     parts.extend(delayed(w, result));
     parts.extend(locks::orphaned(w, result));
@@ -175,20 +177,26 @@ pub(in crate::evaluation::assessment) fn failing(w: &System<'_>, world: &World, 
     by_effect.into_iter().map(clause).collect_vec()
 }
 
+/// A queue for threads grows however small the shortage is, and every request that needs the service joins it.
+fn is_queue(own: &Requests, limit: &Limit) -> bool {
+    limit.edge.is_none()
+        && matches!(limit.cause, Cause::Gate { gate, .. } if gate.unit == Unit::Pool)
+        && 1.0 - own.least_good >= 0.99 * limit.lost
+}
+
+/// The time after which all requests of a workload wait for a thread, ms.
+fn all_wait_after(own: &Requests, limits: &[&Limit]) -> Option<f64> {
+    let full = limits.iter().filter(|limit| own.least_good < 0.5 || is_queue(own, limit));
+    full.filter_map(|limit| limit.exhausted_after()).reduce(f64::min)
+}
+
 /// The subject and the verb for one workload.
 fn of_workload(w: &System<'_>, result: &Served, own: &Requests, limits: &[&Limit]) -> (Phrase, Phrase) {
     let (least, most) = (1.0 - own.good, 1.0 - own.least_good);
-    // A queue for threads grows however small the shortage is, and every request that needs the service joins it.
-    let is_queue = |limit: &Limit| {
-        limit.edge.is_none()
-            && matches!(limit.cause, Cause::Gate { gate, .. } if gate.unit == Unit::Pool)
-            && most >= 0.99 * limit.lost
-    };
-    let full = limits.iter().filter(|limit| most > 0.5 || is_queue(limit));
-    if let Some(ms) = full.filter_map(|limit| limit.exhausted_after()).reduce(f64::min) {
+    if let Some(ms) = all_wait_after(own, limits) {
         return (phrase!("at the peak, all requests"), phrase!("wait for a thread after {}", show_ms(ms)));
     }
-    if limits.iter().any(|limit| is_queue(limit) && !limit.is_chance) {
+    if limits.iter().any(|limit| is_queue(own, limit) && !limit.is_chance) {
         return (phrase!("all requests"), phrase!("wait longer and longer for a thread"));
     }
     let amount = match (least > 0.995, most > 0.995) {
@@ -209,10 +217,15 @@ fn of_workload(w: &System<'_>, result: &Served, own: &Requests, limits: &[&Limit
         }
         (_, f64::INFINITY) if result.is_doomed(w, own) => phrase!("fail"),
         (_, f64::INFINITY) => phrase!("wait without a timeout"),
-        _ if lacks_backoff(w, result) => phrase!("fail"),
+        _ if lacks_backoff(w, result) || lacks_quorum(result) => phrase!("fail"),
         (_, ms) => phrase!("fail after {}", show_ms(ms)),
     };
     (amount, verb)
+}
+
+/// Some products then reject a request at once, and others let it wait.
+fn lacks_quorum(result: &Served) -> bool {
+    result.state.datasets.iter().any(|struck| matches!(struck.outcome.writes, Writes::Stop { lack: Lack::Quorum, .. }))
 }
 
 /// Whether calls are refused and retried without a stated backoff, which would be most of their time.
@@ -233,12 +246,18 @@ fn later(w: &System<'_>, world: &World, result: &Served) -> impl Iterator<Item =
             .then(|| phrase!("after {}, a breaker fails calls to {to} at once", roughly(ms)))
     });
     let are_some_served = result.requests.iter().any(|own| own.good > NOTICEABLE && own.good < 1.0 - NOTICEABLE);
-    let expiry = w.caches().filter(|_| are_some_served).find_map(|cache| {
-        let (backing, Some(Or::A(ttl))) = (cache.backing()?, cache.stated().ttl()) else { return None };
+    let are_all_waiting = result.requests.iter().all(|own| all_wait_after(own, &result.deciding()).is_some());
+    let expiry = w.caches().filter(|_| are_some_served && !are_all_waiting).find_map(|cache| {
+        let backing = cache.backing()?;
+        let within = match cache.stated().ttl() {
+            Some(Or::A(ttl)) => phrase!("expire within {ttl}"),
+            Some(Or::B(_)) => return None,
+            None => phrase!("expire"),
+        };
         let store = network.part(&backing.service.map(|s| s.at).or(backing.dataset.map(|d| d.at))?)?;
         let hangs = world.slow.iter().any(|(part, by)| *part == network.parts[store] && matches!(by, Slowdown::Hang));
         let is_down = (hangs || result.state.conditions[store].stop.is_some()) && model.is_needed[store];
-        is_down.then(|| phrase!("more fail as the entries of {} expire within {ttl}", cache.id))
+        is_down.then(|| phrase!("more fail as the entries of {} {within}", cache.id))
     });
     let mut unready = None;
     for limit in result.deciding().into_iter().filter(|limit| limit.exhausted_after().is_some()) {
@@ -324,7 +343,7 @@ fn cache_failover(w: &System<'_>, result: &Served) -> Option<Phrase> {
     let struck = result.state.datasets.iter().filter(fails_over);
     let cache =
         struck.filter_map(|struck| w.dataset(w.network().parts[struck.part].name())).find(DatasetView::is_cache)?;
-    Some(phrase!("no errors after a failover of {}; until then it is down", cache.id))
+    Some(phrase!("the same as when {} is down, until its failover ends", cache.id))
 }
 
 /// The largest share of the requests whose leader is on one machine, with its arithmetic, where shards spread the leaders.
@@ -408,10 +427,27 @@ pub(in crate::evaluation::assessment) fn degraded(w: &System<'_>, result: &Serve
     let is_slow = result.failing_calls.iter().any(|call| call.times_out) || slowest == Some(f64::INFINITY);
     let time = match slowest.filter(|_| is_slow) {
         Some(f64::INFINITY) => phrase!(", but wait for it without a timeout"),
-        Some(ms) => phrase!(", after waiting up to {} for it", show_ms(significant(ms))),
+        Some(ms) => phrase!(", after waiting up to {} for it{}", show_ms(significant(ms)), too_slow(w, result)),
         None => Phrase::new(),
     };
     (!names.is_empty()).then(|| phrase!("callers respond without {}{time}", Phrase::listed(names, 3)))
+}
+
+/// The latency objective that the waiting requests miss, as the end of a clause.
+fn too_slow(w: &System<'_>, result: &Served) -> Phrase {
+    for slo in w.slos().filter(|slo| *slo.stated().sli() == Some(Sli::Latency)) {
+        let stated = slo.stated();
+        let (Some(workload), Some(threshold), Some(objective)) =
+            (stated.workload(), stated.threshold(), stated.objective())
+        else {
+            continue;
+        };
+        let own = result.of(&FieldRef::entity("workload", &workload.id));
+        if own.is_some_and(|own| own.stall_ms >= threshold.get() && own.stalled.0 > 1.0 - objective.get()) {
+            return phrase!(", and so miss the objective of {}", show_ms(threshold.get()));
+        }
+    }
+    Phrase::new()
 }
 
 /// The load on the store behind a cache that answers nothing.

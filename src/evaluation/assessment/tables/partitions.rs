@@ -38,9 +38,13 @@ fn calculated(d: &DatasetView<'_>) -> Option<Phrase> {
     let each = if *d.partitioning().stated().shards() > Some(1) { " for each shard" } else { "" };
     if let Some((w, n)) = d.write_majority(&mut Provenance::new()) {
         let needs = if r.n().stated() { phrase!("{w} of {n} replicas") } else { phrase!("a majority") };
-        let stays =
-            if scheme == Scheme::LeaderlessQuorum { "takes writes on one side only" } else { "stays consistent" };
-        return Some(phrase!("{id} {stays}: a write needs {needs}, so the minority side rejects it"));
+        // A quorum of writes says nothing about the reads of the minority.
+        let stance = if scheme == Scheme::LeaderlessQuorum {
+            phrase!("{id} takes writes on one side only")
+        } else {
+            phrase!("Writes to {id} stay consistent")
+        };
+        return Some(phrase!("{stance}: a write needs {needs}, so the minority side rejects it"));
     }
     let majority = r.w().value.zip(r.n().value).filter(|(w, n)| 2 * w > *n && scheme == Scheme::LeaderlessQuorum);
     if let Some((w, n)) = majority.filter(|_| *r.stated().sloppy_quorum() != Some(true)) {

@@ -125,10 +125,12 @@ fn replicas(d: &DatasetView<'_>) -> Option<Phrase> {
     let noun =
         if d.stated().product().is_some_and(|product| product.kind() == Kind::Search) { "copy" } else { "replica" };
     let witnesses = r.stated().witnesses().filter(|witnesses| *witnesses > 0);
-    let all = witnesses.map_or_else(
-        || if n == 1 { phrase!("a single copy") } else { count(n, noun).into() },
-        |witnesses| phrase!("{n} voters, {witnesses} without data,"),
-    );
+    let bare = match witnesses {
+        Some(witnesses) => phrase!("{n} voters, {witnesses} without data"),
+        None if n == 1 => phrase!("a single copy"),
+        None => count(n, noun).into(),
+    };
+    let all = if witnesses.is_some() { phrase!("{bare},") } else { bare.clone() };
     if regions.len() > 1 {
         return Some(phrase!(
             "{all} ({})",
@@ -139,7 +141,7 @@ fn replicas(d: &DatasetView<'_>) -> Option<Phrase> {
         r.zones(&mut Provenance::new()).and_then(Result::ok).filter(|_| !regions.is_empty()).unwrap_or_default();
     let zones: indexmap::IndexSet<Id> = zones.into_iter().collect();
     Some(match zones.len() {
-        0 => all.trim_end_matches(',').into(),
+        0 => bare,
         1 => phrase!("{all} in {}", zones[0]),
         // The cluster as a whole can be in more zones.
         several if *d.partitioning().stated().nodes() > Some(n) => phrase!("{all} of each item in {several} zones"),

@@ -52,7 +52,7 @@ impl Count<'_, '_> {
         }
         let is_created_again = instances == 1 && (is_moved || self.r.can(Ability::SharedStorage));
         if instances == 0 {
-            self.out.inputs.wait_for(self.d.at.field("replication.placement"));
+            self.out.inputs.wait_for(self.d.at.field("replication.n"));
             return None;
         }
         if instances <= lost && !is_created_again {

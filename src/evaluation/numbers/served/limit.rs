@@ -213,11 +213,10 @@ impl Limit {
                         phrase!("{} requests/s that need {}", amount(rate * stall.share), awaited.unwrap_or(id)),
                         stall.ms,
                     ),
-                    Some(stall) => (
-                        phrase!("{} to {}", per_s(rate * stall.share).replace("/s", " calls/s"), to(stall.edge)),
-                        stall.ms,
-                    ),
-                    None => (per_s(rate).replace("/s", " requests/s").into(), ms),
+                    Some(stall) => {
+                        (phrase!("{} calls/s to {}", show_short(rate * stall.share), to(stall.edge)), stall.ms)
+                    }
+                    None => (phrase!("{} requests/s", show_short(rate)), ms),
                 };
                 match gate.unit {
                     Unit::PerSecond => phrase!("{subject}, and its {limit} admits {}", per_s(supply)),

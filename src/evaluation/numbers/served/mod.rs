@@ -27,7 +27,7 @@ pub(crate) use gate::{Gate, Unit, busy_for, slots_for};
 pub(crate) use interruption::{misdirected, misdirected_below, rediscovery, steering_ms, unnoticed_ms};
 pub(crate) use limit::{Cause, Harm, Limit, load_inputs};
 pub(crate) use model::Model;
-pub(crate) use state::{State, Stop, Struck, instance_inputs, losses, still_reads};
+pub(crate) use state::{State, Stop, Struck, instance_inputs, least_left, losses, still_reads};
 pub(crate) use stores::{
     Division, LostReplicas, MODEST_RATE, NodeShare, division, hot_share, item_ceiling, peak_writes, shards_of_a_node,
     spread_reads, workloads_of,

@@ -84,7 +84,7 @@ impl Policy {
     pub fn of(c: &CallView<'_>) -> Self {
         let (w, stated, retry, t) = (c.system(), c.stated(), c.retry(), &mut Provenance::new());
         let timeout = if let Some(Or::A(timeout)) = stated.timeout() { timeout.get() } else { f64::INFINITY };
-        let own = if c.retries() { retry.attempts } else { 1 };
+        let own = c.attempts_made();
         let attempts = f64::from(own) * f64::from(retry.behind);
         let limits = stated.deadline().is_some() || own > 1 && stated.backoff().is_some();
         let wait = limits.then(|| wait_of(c, t)).flatten();
@@ -112,14 +112,14 @@ impl Policy {
             budget: retry.budget.map_or(attempts, |budget| attempts.min((1.0 + budget) * f64::from(retry.behind))),
             delays_ms: delays_ms.map_or(0.0, |time| time.worst_ms - f64::from(own)),
             retries_errors: retried.iter().any(|on| !matches!(on, RetryOn::Timeout | RetryOn::Conflict)),
-            retries_timeouts: retried.contains(&RetryOn::Timeout),
+            retries_timeouts: c.retries_timeouts(),
             may_retry_timeouts: retry.behind > 1 || own > 1 && c.repeats_requests(),
             hedge,
             breaker: breaker_of(c),
             gates: limiters.chain(limits).chain(Gate::of_pool(c)).collect_vec(),
             pending: stated.max_pending().map_or(f64::INFINITY, |pending| pending as f64),
             is_optional: c.is_optional(),
-            in_turn: *stated.parallel() == Some(false),
+            in_turn: c.is_in_turn(),
         }
     }
 

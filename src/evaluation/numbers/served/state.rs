@@ -1,5 +1,7 @@
 //! The first step: which instances of each part are left, reachable and ready.
 
+use std::sync::Arc;
+
 use super::healthy;
 use super::model::Model;
 use super::scaling::FleetLoss;
@@ -127,6 +129,19 @@ fn left_of(s: &ServiceView<'_>, places: &[Part], machines: u64) -> f64 {
     let left =
         left - (machines > 0).then(|| instances(s, machines)).flatten().map_or(0.0, |all| machines as f64 / all as f64);
     if left < 1e-9 { 0.0 } else { left }
+}
+
+/// The smallest share of the instances of a service that any case of a failure leaves, without those that come with it.
+pub(crate) fn least_left(s: &ServiceView<'_>, failure: &FailureView<'_>) -> f64 {
+    let worlds = s.system().memo.worlds.get_or_insert(failure.at, || {
+        Arc::new(World::alone(failure, &mut Provenance::new()).map(|(worlds, _)| worlds).unwrap_or_default())
+    });
+    let mut least = 1.0_f64;
+    for world in worlds.iter() {
+        let (places, machines, _) = losses(world, &s.at);
+        least = least.min(left_of(s, &places, machines));
+    }
+    least
 }
 
 /// The inputs that decide how many instances a service has in a world.

@@ -112,7 +112,8 @@ impl World {
         Some((worlds, words))
     }
 
-    fn alone(failure: &FailureView<'_>, t: &mut Provenance) -> Option<(Vec<Self>, Phrase)> {
+    /// The same without the failures that come with it.
+    pub(super) fn alone(failure: &FailureView<'_>, t: &mut Provenance) -> Option<(Vec<Self>, Phrase)> {
         let (w, factor) = (failure.system(), failure.factor().filter(|factor| *factor > 1.0));
         let slowdown = match failure.stated().magnitude() {
             Some(Or::A(delay)) => Slowdown::Delay(delay.get()),

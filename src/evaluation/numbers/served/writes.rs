@@ -77,9 +77,23 @@ pub(super) fn judge(d: &DatasetView<'_>, world: &World, outcome: &Outcome, event
         Writes::AfterFailover | Writes::Continue | Writes::Unknown => None,
     };
     let Some((text, field, is_outage)) = harm else { return out.trace.extend(&t) };
+    // Some zone has the leader under any placement, and its loss is no milder than that of its machine.
+    let is_any_zone = *trial.failure.stated().mode() == Some(FailureMode::ZoneLoss)
+        && trial.failure.stated().scope().is_none()
+        && r.stated().placement().is_none();
+    let alone = Outcome::of(d, &Event::Machines(1));
+    let mut opening = world.opening();
+    if is_any_zone && matches!(outcome.writes, Writes::AfterFailover | Writes::ByHand) && alone.writes == outcome.writes
+    {
+        t = alone.inputs;
+        if is_led {
+            t.take(r.failover_mode());
+        }
+        opening = phrase!("without the zone of its leader");
+    }
     trial.add(Harm {
         at: d.at,
-        text: phrase!("{}, {text}", world.opening()),
+        text: phrase!("{opening}, {text}"),
         field: d.at.field(field),
         lacks: if outcome.writes == Writes::AfterFailover { Lacking::Failover } else { Lacking::Availability },
         overuse: None,

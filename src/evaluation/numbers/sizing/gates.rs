@@ -3,7 +3,7 @@
 use super::Subject;
 use super::cases::{Case, Cases, Kind};
 use super::measure::{Measure, number, rate};
-use super::row::{Relief, Resource, Row, Weight};
+use super::row::{Occupancy, Relief, Resource, Row, Weight};
 use crate::evaluation::numbers::distance::{mean_trip_ms, trips_of};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::tolerance::tolerance;
@@ -204,7 +204,8 @@ impl Guard<'_> {
         };
         let doubt = doubt.or(gate.copies.open.filter(|_| total > gate.size * gate.copies.least)).or(untimed);
         let is_raised = worst.need > Measure::Count.at_least(each);
-        let row = Row { doubt, trace, ..Row::new(s.at, resource, self.subject(cases), measure, gate.at) };
+        let occupancy = self.occupancy(cases);
+        let row = Row { doubt, trace, occupancy, ..Row::new(s.at, resource, self.subject(cases), measure, gate.at) };
         let mut row = row.needing(worst, has, &arithmetic);
         // Its need is a whole number of slots, which does not grow in step with the load.
         if gate.unit == Unit::InFlight {
@@ -230,6 +231,22 @@ impl Guard<'_> {
             super::services::level(cases, self.part, &mut row);
         }
         Some(row)
+    }
+
+    fn occupancy(&self, cases: &Cases<'_>) -> Vec<Occupancy> {
+        let mut all = Vec::new();
+        for case in &cases.all {
+            let is_slowdown = case.kind == Kind::Transparent && !case.world.slow.is_empty();
+            if (case.kind == Kind::Peak || is_slowdown)
+                && let Some((_, ms)) = self.load(cases, case)
+                && 0.0 < ms
+                && ms.is_finite()
+            {
+                let batch = if self.edge.is_none() { self.batch } else { 1.0 };
+                all.push(Occupancy { failure: case.failure, ms: ms / batch });
+            }
+        }
+        all
     }
 
     /// The demand of a case takes lost parts to answer. Calls that wait for them can fill a gate that is large enough

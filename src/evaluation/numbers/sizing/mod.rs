@@ -22,7 +22,7 @@ mod subject;
 
 pub(crate) use cases::is_specific;
 pub(crate) use recovery::Step;
-pub(crate) use row::{NeededRate, Resource, Row, Verdict, Weight};
+pub(crate) use row::{NeededRate, Occupancy, Resource, Row, Verdict, Weight};
 pub(crate) use subject::Subject;
 
 use super::prelude::*;
@@ -108,6 +108,17 @@ impl Sizing {
             }
         }
         fullest
+    }
+
+    /// The times for which a request takes one unit of the limit in a field. That of the peak comes first.
+    pub fn occupancy(&self, field: FieldRef) -> &[Occupancy] {
+        let row = self.rows.iter().find(|row| row.field == field && row.resource == Resource::Threads);
+        row.map_or(&[], |row| &row.occupancy)
+    }
+
+    /// That time at the peak, ms.
+    pub fn usual_ms(&self, field: FieldRef) -> Option<f64> {
+        Some(self.occupancy(field).iter().find(|own| own.failure.is_none())?.ms)
     }
 
     /// The rows that fall short or are a risk, for some resources.

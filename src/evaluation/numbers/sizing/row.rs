@@ -101,6 +101,14 @@ pub(crate) struct NeededRate {
     pub exceeds_partition: bool,
 }
 
+/// The time for which one request takes a thread or a connection.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Occupancy {
+    /// None stands for the peak.
+    pub failure: Option<FieldRef>,
+    pub ms: f64,
+}
+
 #[derive(Debug, Clone)]
 pub(crate) struct Row {
     pub at: FieldRef,
@@ -124,6 +132,8 @@ pub(crate) struct Row {
     /// The failure with the highest need, and the need in each tolerated one; none stands for the peak.
     pub failure: Option<FieldRef>,
     pub by_failure: Vec<(Option<FieldRef>, f64)>,
+    /// For threads and pools: at the peak, and in each slowdown that users must not notice.
+    pub occupancy: Vec<Occupancy>,
     /// The multiple of the peak at which it runs out, in the case with the highest need.
     pub runs_out_at: Option<f64>,
     pub runs_out_in: Option<Phrase>,
@@ -178,6 +188,7 @@ impl Row {
             weight: Weight::Warning,
             failure: None,
             by_failure: Vec::new(),
+            occupancy: Vec::new(),
             runs_out_at: None,
             runs_out_in: None,
             units: 1.0,

@@ -48,8 +48,9 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             remedies_of_size(w.written(), &mut own, Size::Small, &|| false);
             let Some(shortest) = own.iter().min_by_key(|c| c.steps().map(<[String]>::len)) else { return finding };
             let steps = shortest.steps().unwrap_or_default().join("; ");
+            let steps = crate::text::Detail(format!(": {steps}"));
             let finding =
-                finding.about(phrase!("a model check refutes that it {}: {steps}", shortest.claim.property.says()));
+                finding.about(phrase!("a model check refutes that it {}{steps}", shortest.claim.property.says()));
             let is_timed = checked.inputs(w).deciding().iter().any(|input| matches!(input.shown, Shown::Ms(_)));
             let finding = if is_timed {
                 finding.condition("a pause or a delay outlasts the time that guards against it")

@@ -3,9 +3,11 @@
 use std::cell::OnceCell;
 
 use super::{PLANNED, counted, error_if};
+use crate::evaluation::numbers::sizing::{Occupancy, sizing};
 use crate::evaluation::rules::prelude::*;
 use crate::model::system::facts::{LimiterView, answers_without};
 use crate::model::system::gates::Gate;
+use crate::model::system::held::Held;
 use crate::model::system::load::{Load, exceeds};
 
 rule!("OVL-14" "limit-below-the-load" Error Justified Overload, "a pool or limiter admits less than the peak load", reads ["D31"], topic Protection, breaks [Load]);
@@ -121,13 +123,38 @@ fn shedding(rule: &'static Rule, shed: &ShedView<'_>, out: &mut Out<'_>) {
     });
 }
 
+/// A limit on the requests in flight, with the time that its row in the table of capacity has.
+fn timed(w: &System<'_>, gate: Gate) -> Gate {
+    if gate.held_ms.is_none() {
+        return gate;
+    }
+    Gate { held_ms: sizing(w).usual_ms(gate.at).or(gate.held_ms), ..gate }
+}
+
+/// The pool of a call during the worst slowdown of its callee that has a stated magnitude, and that users must not notice.
+fn slowed_pool(c: &CallView<'_>) -> Option<Gate> {
+    let (w, callee) = (c.system(), c.callee()?);
+    let mut worst: Option<Held> = None;
+    for Occupancy { failure, ms } in sizing(w).occupancy(c.at.field("max_concurrency")) {
+        let Some(failure) = failure.and_then(|at| w.failure(at.name())) else { continue };
+        let is_stated = failure.stated().magnitude().is_some() && failure.is_expected_of(&callee.at);
+        if is_stated && worst.as_ref().is_none_or(|known| *ms > known.ms) {
+            let mut trace = Provenance::new();
+            trace.note(failure.at.field("mode"), Origin::Stated, Shown::Word(FailureMode::DepSlow.word()));
+            trace.mention(c.timeout());
+            worst = Some(Held { ms: *ms, trace });
+        }
+    }
+    c.pool_held(&worst?)
+}
+
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for c in w.calls().filter(|c| c.stated().max_concurrency().is_some()) {
         // A limiter on the same call acts before the pool.
         let (Some(mut load), Some(callee)) = (c.offered().cloned(), c.callee()) else { continue };
         w.limiters_on(c.id).filter_map(|l| l.gate()).for_each(|gate| load.pass(&gate));
         let needed = || w.stated().call().get(c.id).is_none_or(|call| !answers_without(call));
-        let pools = c.pool().into_iter().chain(c.slowed_pool().filter(|_| needed())).collect_vec();
+        let pools = c.pool().map(|pool| timed(w, pool)).into_iter().chain(slowed_pool(&c)).collect_vec();
         if !pools.iter().any(|pool| compare(rule, out, pool, &load, needed))
             && pools.is_empty()
             && load.proven > 0.0
@@ -140,6 +167,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let strain = OnceCell::new();
     for l in w.limiters() {
         let (Some(on), Some(gate)) = (l.stated().on(), l.gate()) else { continue };
+        let gate = timed(w, gate);
         let Some(load) = w.service(on).map_or_else(|| w.call(on)?.offered(), |s| s.offered()) else { continue };
         // A limiter that keeps a service within its capacity or quota rejects by design.
         let harms = || {

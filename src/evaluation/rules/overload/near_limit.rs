@@ -170,19 +170,20 @@ impl Resource<'_> {
 
     /// The rate against a quota, or rate times time against a count.
     fn load(&self) -> Option<Shortage> {
-        let (load, held) = self.l.requests().filter(|_| self.l.stated().peak_use().is_none())?;
+        let (load, times) = self.l.requests().filter(|_| self.l.stated().peak_use().is_none())?;
         let mut t = Provenance::new();
-        let held = if self.is_rate { None } else { Some(held.filter(|_| self.l.is_held_by_requests())?) };
-        let seconds = held.as_ref().map_or(1.0, |held| held.ms / 1000.0);
-        if let Some(held) = &held {
-            t.extend(&held.trace);
+        let mut held = None;
+        if !self.is_rate {
+            t.extend(&times?.trace);
+            held = Some(sizing(self.l.system()).usual_ms(self.l.limit().at)?);
         }
+        let seconds = held.map_or(1.0, |ms| ms / 1000.0);
         let exceeded = self.exceeded_by(load.peak * seconds, &mut t);
         let limit = exceeded.unwrap_or(self.limit * self.copies.most);
         let room = if exceeded.is_some() || load.limited { 1.0 } else { HEADROOM };
         let rate = load.beyond(limit / seconds / room, &mut t)?;
-        let used = match &held {
-            Some(held) => phrase!("{} x {} = {} are in use", per_s(rate), show_ms(held.ms), show_short(rate * seconds)),
+        let used = match held {
+            Some(ms) => phrase!("{} x {} = {} are in use", per_s(rate), show_ms(ms), show_short(rate * seconds)),
             None => phrase!("{} arrive", per_s(rate)),
         };
         let but = if exceeded.is_some() { "but" } else { "and" };

@@ -23,20 +23,21 @@ pub(super) fn speed_up(finding: Finding, q: &QueueView<'_>, rate: f64) -> Findin
     let (mut edits, mut words) = (Vec::new(), format!("add consumers for {}", per_s_at_least(rate)));
     if let Some(active) = q.calculated().filter(|found| found.per_s < rate).and_then(|found| found.active) {
         let count = (rate * active.ms / 1000.0).ceil() as u64;
-        words = format!("use {count} consumers");
+        let (mut raised, mut reordered) = ("consumers", "");
         for (by, stated) in q.parallelism().into_iter().filter(|(_, stated)| stated.value < Some(count)) {
             match by {
                 Bottleneck::Keys => return finding.advise("order the messages by a key with more values"),
                 Bottleneck::TotalOrder => {
-                    words.push_str(", and order messages by key only");
+                    reordered = ", and order messages by key only";
                     edits.push(set(&q.at, "ordering", "per_key"));
                     continue;
                 }
-                Bottleneck::Partitions => words = words.replace("consumers", "partitions and consumers"),
+                Bottleneck::Partitions => raised = "partitions and consumers",
                 Bottleneck::Consumers => {}
             }
             edits.push(Edit::set(stated.at.to_string(), whole(count)));
         }
+        words = format!("use {count} {raised}{reordered}");
     }
     if q.stated().rate_out().is_some_and(|stated| stated.get() < rate) {
         edits.push(set(&q.at, "rate_out", per_s_at_least(rate)));

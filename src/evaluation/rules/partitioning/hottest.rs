@@ -154,11 +154,9 @@ fn cached(w: &System<'_>, d: &DatasetView<'_>, t: &mut Provenance) -> f64 {
         (None, Some(on)) => owns(on) || w.call(on).is_some_and(|x| x.stated().to().as_ref().is_some_and(|to| owns(to))),
         _ => false,
     };
-    let hits = |c: &CacheView<'_>| c.hit_ratio().value.map_or(0.0, Fraction::get);
-    match w.caches().filter(before).max_by(|a, b| hits(a).total_cmp(&hits(b))) {
-        Some(best) => t.num(best.hit_ratio()).unwrap_or(0.0),
-        None => 0.0,
-    }
+    let Some(best) = w.caches().filter(before).max_by(|a, b| a.hits().total_cmp(&b.hits())) else { return 0.0 };
+    t.require(best.hit_ratio());
+    best.hits()
 }
 
 #[cfg(test)]

@@ -33,7 +33,8 @@ impl Loss {
     }
 
     /// "losing 1 of 3 zones raises utilisation from 70% to 105%".
-    fn describe(&self, now: f64) -> String {
+    /// A utilisation that is not known gives only the factor.
+    fn describe(&self, now: f64, is_known: bool) -> String {
         let Self { unit, lost, of, after, .. } = self;
         let units = match unit {
             Unit::Instance => "instances",
@@ -41,7 +42,9 @@ impl Loss {
             Unit::Zone => "zones",
             Unit::Region => "regions",
         };
-        if after.is_finite() {
+        if after.is_finite() && !is_known {
+            format!("losing {lost} of {of} {units} gives the others {} times their load", show_short(after / now))
+        } else if after.is_finite() {
             let harm = if *after < 1.0 {
                 format!("; that fits, but waits grow steeply above {}", whole_percent(MAX_AFTER_FAILURE))
             } else {
@@ -63,10 +66,12 @@ fn overloading_losses(s: &ServiceView<'_>, failures: &[&FailureView<'_>], now: f
     for f in failures.iter().filter(|f| f.strikes(&s.at)) {
         let Some((unit, of)) = f.stated().mode().and_then(|mode| s.spread_against(mode)) else { continue };
         let Some(lost) = f.concurrent_max().value else { continue };
-        let mut inputs = Provenance::new();
-        let after = s.utilisation_without(now, unit, lost, of, &mut inputs);
-        if after > MAX_AFTER_FAILURE + 1e-9 {
-            t.extend(&inputs);
+        let left = served::least_left(s, f);
+        let after = if left > 0.0 { now / left } else { f64::INFINITY };
+        if left < 1.0 && after > MAX_AFTER_FAILURE + 1e-9 {
+            if unit == Unit::Zone && s.is_spread_unevenly() {
+                t.take(s.replicas());
+            }
             match unit {
                 Unit::Instance => drop(t.take(s.replicas())),
                 // The default spreads instances over all zones, which is the best case.
@@ -125,7 +130,10 @@ fn check_unstated_loss(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'
     out.report_at(Severity::Warn, rule, &[&s.at], t, |finding| {
         let loss = Loss { unit: Unit::Instance, lost: 1, of, after, at: s.at, promised: false };
         let enough = (of as f64 * now / MAX_AFTER_FAILURE).ceil() + 1.0;
-        finding.about(loss.describe(now)).fields(["replicas"]).advise(format!("run {enough} instances of this size"))
+        finding
+            .about(loss.describe(now, true))
+            .fields(["replicas"])
+            .advise(format!("run {enough} instances of this size"))
     });
 }
 
@@ -153,6 +161,7 @@ fn check_service(
         return true;
     }
     t.include(&load, worst.after.is_finite());
+    let is_known = s.load().is_known && load.is_proven();
     // No request fails without a service that only consumes messages, or that only optional calls lead to.
     let consumer = w.calls_to(s.id).next().is_some()
         && (!served::Model::of(w).is_needed[w.graph.index[s.id]]
@@ -168,10 +177,10 @@ fn check_service(
         }
         // Partitions seldom divide evenly among the instances.
         let mean = if s.most_readers().is_some() && worst.after.is_finite() { "on average, " } else { "" };
-        let mut text = format!("{mean}{}", worst.describe(now));
+        let mut text = format!("{mean}{}", worst.describe(now, is_known));
         // The goals of those failures cite this finding too.
         for other in found.iter().filter(|other| other.unit != worst.unit && other.severity() == Severity::Error) {
-            text += &format!(". Also, {mean}{}", other.describe(now));
+            text += &format!(". Also, {mean}{}", other.describe(now, is_known));
         }
         let mut finding = finding.about(text).fields(["util_peak"]);
         if worst.after.is_finite() {
@@ -281,7 +290,7 @@ fn check_dataset(rule: &'static Rule, d: &DatasetView<'_>, tolerated: &[FailureV
             show_short(MAX_AFTER_FAILURE * now / after * 100.0)
         ));
         let need = ((now * nodes as f64 / MAX_AFTER_FAILURE).ceil() as u64).saturating_add(lost).max(lost + 1);
-        finding.about(loss.describe(now)).fields(["partitioning.nodes"]).because(f.at.field("stance")).set(
+        finding.about(loss.describe(now, true)).fields(["partitioning.nodes"]).because(f.at.field("stance")).set(
             3,
             format!("use {need} nodes"),
             "partitioning.nodes",

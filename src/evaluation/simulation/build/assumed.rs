@@ -30,6 +30,24 @@ pub(in crate::evaluation::simulation) enum UnstatedKind {
     RetryOn,
     /// Whether a probe waits behind the requests.
     ProbeTimeout,
+    /// From one attempt to the usual number, also after timeouts.
+    Attempts,
+    /// From the usual hit ratio to an empty cache.
+    HitRatio,
+}
+
+impl UnstatedKind {
+    /// The settings, as opposed to what has to be measured.
+    pub const CHOICES: [Self; 3] = [Self::RetryOn, Self::Attempts, Self::ProbeTimeout];
+
+    pub fn is_of_retries(self) -> bool {
+        matches!(self, Self::RetryOn | Self::Attempts)
+    }
+
+    /// Whether it says how large a part is, and not how it behaves.
+    pub fn is_size(self) -> bool {
+        matches!(self, Self::Capacity | Self::ServiceTime)
+    }
 }
 
 /// A field that is not stated, with the station that it affects and the value in use.
@@ -38,23 +56,25 @@ pub(in crate::evaluation::simulation) struct Unstated {
     pub at: FieldRef,
     pub kind: UnstatedKind,
     pub station: usize,
-    /// Requests per second, or ms.
+    /// Requests per second, ms, or a share.
     pub value: Option<f64>,
 }
 
 /// For each [`UnstatedKind`], a place in its range: 0 is the most favourable end and 1 the other.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub(in crate::evaluation::simulation) struct Assumed([f64; 4]);
+pub(in crate::evaluation::simulation) struct Assumed([f64; 6]);
 
 impl Assumed {
-    pub const MILD: Self = Self([0.0; 4]);
+    pub const MILD: Self = Self([0.0; 6]);
+    /// The values that the tables take too.
+    pub const COMPLETED: Self = Self::MILD.with(UnstatedKind::RetryOn, 1.0).with(UnstatedKind::HitRatio, 1.0);
 
-    pub fn with(mut self, kind: UnstatedKind, place: f64) -> Self {
+    pub const fn with(mut self, kind: UnstatedKind, place: f64) -> Self {
         self.0[kind as usize] = place;
         self
     }
 
-    pub(super) fn of(self, kind: UnstatedKind) -> f64 {
+    pub fn of(self, kind: UnstatedKind) -> f64 {
         self.0[kind as usize]
     }
 }
@@ -91,17 +111,27 @@ impl Design {
         (sizes, unstated)
     }
 
-    /// Notes the calls that retry without saying after which failures.
+    /// Notes the calls that do not say whether they retry, or after which failures.
     pub(super) fn assume_retries(&mut self, w: &System<'_>, assumed: Assumed) {
-        for (i, id) in self.calls.iter().enumerate().filter(|(i, _)| self.flow.lookups[*i] > 0.0) {
+        for (i, id) in self.calls.iter().enumerate() {
             let call = &mut self.model.calls[i];
-            let could = call.attempts > 1 && call.dependency != Dependency::Message;
-            let retry_on = w.call(id).map(|c| c.retry_on()).filter(|on| could && on.origin.assumed());
-            let Some(at) = retry_on.map(|on| on.at).filter(|_| !call.retry_on.contains(&Failure::Timeout)) else {
+            let Some(c) = w.call(id).filter(|_| self.flow.lookups[i] > 0.0 && call.dependency != Dependency::Message)
+            else {
                 continue;
             };
-            call.retry_on.extend((assumed.of(UnstatedKind::RetryOn) > 0.0).then_some(Failure::Timeout));
-            self.unstated.push(Unstated { at, kind: UnstatedKind::RetryOn, station: call.to, value: None });
+            let retry = c.retry();
+            let (at, kind) = if c.attempts_made() < retry.attempts {
+                (c.attempts().at, UnstatedKind::Attempts)
+            } else if c.retries_timeouts() && !call.retry_on.contains(&Failure::Timeout) {
+                (c.retry_on().at, UnstatedKind::RetryOn)
+            } else {
+                continue;
+            };
+            if assumed.of(kind) > 0.0 {
+                call.attempts = retry.attempts.saturating_mul(retry.behind);
+                call.retry_on.push(Failure::Timeout);
+            }
+            self.unstated.push(Unstated { at, kind, station: call.to, value: None });
         }
     }
 }

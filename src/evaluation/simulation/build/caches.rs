@@ -3,7 +3,7 @@
 use dsbench_simulation::model::{Cache, NEVER, time};
 
 use super::stations::small;
-use super::{Design, Flow};
+use super::{Assumed, Design, Flow, Unstated, UnstatedKind};
 use crate::collect::CollectVec;
 use crate::model::brief::{Fraction, Or, SkewKind, StampedeGuard};
 use crate::model::system::System;
@@ -12,10 +12,12 @@ use crate::model::system::facts::{CacheView, OperationView};
 /// Without a number of keys or a TTL, a cache holds as many keys as it is asked for in this many seconds.
 const WORKING_SET: f64 = 10.0;
 
-/// The cache, and the share of its lookups that are for keys that it can hold.
-fn cache_of(c: &CacheView<'_>, lookups: f64, keys: Option<(u64, SkewKind)>) -> (Cache, f64) {
+/// The best case for a hit ratio that is not stated.
+const USUAL_HITS: f64 = 0.9;
+
+/// The cache, and the share of its lookups that are for keys that it can hold, unless its keys and its TTL decide that.
+fn cache_of(c: &CacheView<'_>, hit_ratio: f64, lookups: f64, keys: Option<(u64, SkewKind)>) -> (Cache, Option<f64>) {
     let ttl_ms = if let Some(Or::A(ttl)) = c.ttl().value { Some(ttl.get()) } else { None };
-    let hit_ratio = c.hit_ratio().value.map_or(0.9, Fraction::get);
     // A key is missed once for each TTL plus the time until it is next asked for.
     let per_ttl = ttl_ms.map(|ms| lookups * ms / 1000.0);
     let natural = |keys: f64| per_ttl.map_or(1.0, |asked| asked / (asked + keys));
@@ -37,11 +39,11 @@ fn cache_of(c: &CacheView<'_>, lookups: f64, keys: Option<(u64, SkewKind)>) -> (
         warm,
         coalesces: matches!(c.stampede_guard().value, Some(StampedeGuard::SingleFlight | StampedeGuard::Lease)),
     };
-    (cache, if follows { 1.0 } else { (hit_ratio / warm.max(1e-9)).min(1.0) })
+    (cache, if follows { None } else { Some((hit_ratio / warm.max(1e-9)).min(1.0)) })
 }
 
 impl Design {
-    pub(super) fn add_caches(&mut self, w: &System<'_>) {
+    pub(super) fn add_caches(&mut self, w: &System<'_>, assumed: Assumed) {
         let lookups = Flow::new(&self.model).lookups;
         for c in w.caches() {
             // Fewer calls than one for a request are an average that includes the hits.
@@ -74,8 +76,14 @@ impl Design {
             let keys = asking
                 .filter_map(|(id, _)| w.workload(id))
                 .find_map(|x| Some((x.key_count().value?, x.skew_kind().value?)));
-            let (cache, holds) = cache_of(&c, calls.iter().map(|i| lookups[*i]).sum(), keys);
-            let hit_ratio = c.stated().hit_ratio().map_or(0.0, Fraction::get);
+            let hit_ratio = c.hits();
+            let is_open = c.stated().hit_ratio().is_none();
+            let tried = if is_open { USUAL_HITS * (1.0 - assumed.of(UnstatedKind::HitRatio)) } else { hit_ratio };
+            let (cache, holds) = cache_of(&c, tried, calls.iter().map(|i| lookups[*i]).sum(), keys);
+            if is_open && holds.is_some() {
+                let (at, station) = (c.hit_ratio().at, self.model.calls[first].to);
+                self.unstated.push(Unstated { at, kind: UnstatedKind::HitRatio, station, value: Some(tried) });
+            }
             for &call in &calls {
                 self.model.calls[call].cache = Some(self.caches.len());
                 let in_file = w.graph.links.get(call).map(|link| link.call);
@@ -89,7 +97,7 @@ impl Design {
                         x.stated().mix().is_some() && x.mix_writes().value.is_some_and(|share| share.get() >= 1.0)
                     });
                     let bypasses = !c.serves(*id) || only_writes && removed == 0.0;
-                    workload.uses[call].cacheable = if bypasses { 0.0 } else { reads * holds };
+                    workload.uses[call].cacheable = if bypasses { 0.0 } else { reads * holds.unwrap_or(1.0) };
                 }
             }
             self.model.caches.push(cache);

@@ -175,7 +175,7 @@ impl Design {
             },
             timeout,
             network: network_of(c, timeout),
-            attempts: retry.attempts.saturating_mul(retry.behind),
+            attempts: c.attempts_made().saturating_mul(retry.behind),
             retry_on: c.retry_on().value.into_iter().flatten().filter_map(failure_of).collect_vec(),
             backoff: wait.map_or(plain.backoff, |wait| backoff_of(wait.backoff)),
             deadline: Deadline {

@@ -103,11 +103,20 @@ pub(in crate::evaluation::simulation) fn defaults(w: &System<'_>, design: &Desig
             c.retry_budget_kind().value == Some(crate::model::brief::RetryBudgetKind::Ratio) && c.retry().attempts > 1;
         let minimum = default_of(&c.retry_budget_min_rate()).filter(|_| has_minimum);
         all.extend(
-            [default_of(&c.timeout()), default_of(&c.attempts()), minimum, default_of(&cancels)].into_iter().flatten(),
+            [
+                default_of(&c.timeout()),
+                default_of(&c.attempts()).filter(|_| c.retries()),
+                minimum,
+                default_of(&cancels),
+            ]
+            .into_iter()
+            .flatten(),
         );
     }
     for c in design.caches.iter().filter_map(|id| w.cache(id)) {
-        all.extend(default_of(&c.hit_ratio()));
+        if let Some(hits) = design.unstated.iter().find(|one| one.at == c.hit_ratio().at).and_then(|one| one.value) {
+            all.push(format!("{} = {}", c.hit_ratio().at, crate::text::number::whole_percent(hits)));
+        }
         if w.workloads().all(|x| x.key_count().value.is_none()) {
             all.push(format!("keys of cache {} = at most the lookups of 10s", c.id));
         }

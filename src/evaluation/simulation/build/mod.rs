@@ -100,10 +100,10 @@ impl Design {
         Self::assuming(w, Assumed::MILD)
     }
 
-    /// The design behind advice, such as a highest load or a fix. Advice has to hold whichever way the author later states
-    /// whether timeouts are retried and probes wait.
+    /// The design behind advice, such as a highest load or a fix. Advice has to hold whatever the author later states about
+    /// retries and probes.
     pub fn cautious(w: &System<'_>) -> Result<Self, Error> {
-        Self::assuming(w, Assumed::MILD.with(UnstatedKind::RetryOn, 1.0).with(UnstatedKind::ProbeTimeout, 1.0))
+        Self::assuming(w, UnstatedKind::CHOICES.into_iter().fold(Assumed::MILD, |all, kind| all.with(kind, 1.0)))
     }
 
     pub fn assuming(w: &System<'_>, assumed: Assumed) -> Result<Self, Error> {
@@ -143,7 +143,7 @@ impl Design {
         }
         design.connect_stores(w);
         design.add_datasets(w);
-        design.add_caches(w);
+        design.add_caches(w, assumed);
         design.flow = Flow::new(&design.model);
         design.add_probes(w, assumed);
         design.assume_retries(w, assumed);

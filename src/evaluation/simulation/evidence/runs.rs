@@ -21,14 +21,15 @@ use crate::model::system::{FieldRef, System};
 
 /// The events of all runs of one fault.
 pub(super) const EVENTS_OF_A_FAULT: u64 = 2_000_000;
-/// The most faults whose results are cached; the oldest is dropped first.
+/// The most faults whose results are cached; the oldest is dropped first. The many results of phases have as much room
+/// again, so that they do not push out those of the target.
 const CACHED: usize = 256;
 /// The runs near the limit of a design.
 const NEAR_SEEDS: u64 = 2;
 const OPTIONS: Options =
     Options { load: None, duration_ms: None, seeds: 1, seed: 1, watch: None, threads: 1, budget: 600_000.0 };
 /// The values that are tried at both ends. A capacity that is not stated is an open answer of its own.
-const VARIED: [K; 3] = [K::RetryOn, K::ProbeTimeout, K::ServiceTime];
+const VARIED: [K; 5] = [K::RetryOn, K::Attempts, K::HitRatio, K::ProbeTimeout, K::ServiceTime];
 
 /// A design, and the same with unfavourable values for those that are not stated.
 pub(super) struct Subject {
@@ -89,8 +90,11 @@ impl Subject {
         }
         let subject = Self { design: Arc::clone(&self.design), harsh: self.harsh.clone() };
         let mut cache = cache();
-        if cache.len() == CACHED {
-            cache.remove(0);
+        let is_alike = |known: &Cached| (known.sharing > 1) == (w.sharing > 1);
+        if cache.iter().filter(|known| is_alike(known)).count() == CACHED
+            && let Some(oldest) = cache.iter().position(is_alike)
+        {
+            cache.remove(oldest);
         }
         cache.push(Cached {
             subject,

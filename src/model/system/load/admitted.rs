@@ -81,6 +81,8 @@ impl Load {
 /// The load of a part or an edge before and behind its own limits.
 #[derive(Debug, Clone, Default)]
 struct Passed {
+    /// The load before the queue of requests of a service, if it has one.
+    queued: Option<Load>,
     offered: Load,
     admitted: Load,
 }
@@ -92,14 +94,16 @@ impl Passed {
             load.trace.wait_for(field);
             load.proven = load.proven.min(Load::SOME);
         }
+        let mut queued = None;
         if let Some(ceiling) = &place.ahead {
+            queued = Some(load.clone());
             load.cap(ceiling);
         }
         let offered = load.clone();
         for ceiling in &place.own {
             load.cap(ceiling);
         }
-        let passed = Self { offered, admitted: load.clone() };
+        let passed = Self { queued, offered, admitted: load.clone() };
         if let Some(ceiling) = &place.behind {
             load.cap(ceiling);
         }
@@ -191,8 +195,8 @@ impl Admitted {
         }
         let routes = Routes::new(w);
         let published = vec![1.0; routes.edges.len()];
-        let mut own =
-            Self { routes: Arc::new(routes), places: Places::new(w), loads: Loads::default(), calls, published };
+        let places = Places::new(w, &routes);
+        let mut own = Self { routes: Arc::new(routes), places, loads: Loads::default(), calls, published };
         // Each stated rate changes what the queues behind it get.
         for _ in 0..=w.stated().queue().len() {
             own.update(w);
@@ -360,8 +364,8 @@ impl CacheView<'_> {
         };
         let store = all.routes.edges[edge].to;
         let mut cold = Loads::new(w, &all.routes, &all.places, &[cache]);
-        positive(&cold.parts[store].offered)?;
-        Some(std::mem::take(&mut cold.parts[store].offered))
+        let passed = std::mem::take(&mut cold.parts[store]);
+        Some(passed.queued.unwrap_or(passed.offered)).filter(|load| load.peak > 0.0)
     }
 }
 

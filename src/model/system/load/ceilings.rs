@@ -62,6 +62,19 @@ impl Place {
         Self { own, behind, uncounted: c.uncounted_cache(), ..Self::default() }
     }
 
+    /// The edge from a service to a dataset that it lists and has no call to.
+    fn of_listed_dataset(w: &System<'_>, caches: &[usize]) -> Self {
+        let mut place = Self::default();
+        for part in caches {
+            if let Some(cache) = w.cache(w.network().parts[*part].name())
+                && cache.stated().hit_ratio().is_none()
+            {
+                place.uncounted = Some(cache.at.field("hit_ratio"));
+            }
+        }
+        place
+    }
+
     fn share(&self, per_s: f64, reading: Reading) -> f64 {
         let mut passed = per_s;
         for ceiling in self.ahead.iter().chain(&self.own).chain(&self.behind) {
@@ -82,7 +95,7 @@ pub(super) struct Places {
 }
 
 impl Places {
-    pub fn new(w: &System<'_>) -> Self {
+    pub fn new(w: &System<'_>, routes: &Routes) -> Self {
         let network = w.network();
         let mut parts = network.parts.iter().map(|_| Place::default()).collect_vec();
         for s in w.nodes() {
@@ -98,8 +111,11 @@ impl Places {
             attempts[link.call] = link.retry.requests;
         }
         let mut edges = Vec::with_capacity(network.edges.len());
-        for edge in &network.edges {
-            let place = edge.call.and_then(|number| w.call_at(number)).map(|c| Place::of_call(&c)).unwrap_or_default();
+        for (edge, caches) in network.edges.iter().zip(&routes.caches) {
+            let place = match edge.call.and_then(|number| w.call_at(number)) {
+                Some(call) => Place::of_call(&call),
+                None => Place::of_listed_dataset(w, caches),
+            };
             edges.push(Place { attempts: edge.call.map_or(1.0, |number| f64::from(attempts[number])), ..place });
         }
         Self { parts, edges, unlimited: Place::default() }

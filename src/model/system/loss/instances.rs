@@ -50,17 +50,6 @@ impl ServiceView<'_> {
         (!places.is_empty()).then_some((unit, places.len() as u64))
     }
 
-    /// Like [`utilisation_after`], except that zones can differ in size.
-    pub(crate) fn utilisation_without(&self, now: f64, unit: Unit, lost: u64, total: u64, t: &mut Provenance) -> f64 {
-        if self.raw.sites.is_some() && (unit == Unit::Zone || unit == Unit::Region && lost < total) {
-            now * self.growth_without_largest(unit, lost)
-        } else if unit == Unit::Zone && lost < total {
-            now * self.growth_without(lost, total, t)
-        } else {
-            utilisation_after(now, lost, total)
-        }
-    }
-
     /// The instances of its active sites, or of its standby sites, that some lost places leave.
     pub(crate) fn instances_without(&self, lost: &[Part], is_standby: bool) -> u64 {
         let sites = self.raw.sites.elements().filter(|site| site.standby.unwrap_or(false) == is_standby);

@@ -210,7 +210,7 @@ impl<'a> Walk<'a> {
         passage
     }
 
-    /// What the gates and the capacity of a part admit.
+    /// Admits as much as the gates and the capacity of a part allow.
     fn arrive(&mut self, i: usize, rates: &load::Rates) {
         let offered = rates.at(i);
         let (part, condition) = (&self.model.parts[i], self.state.conditions[i]);

@@ -1,0 +1,33 @@
+//! The values that stand in for those which a brief does not state, for tables, rules and the simulation alike.
+//!
+//! A result that another ordinary value would change names the field, as a condition or as a question. The defaults in the
+//! table of fields only suggest an answer, and let a rule ask for one.
+
+use super::facts::{CacheView, CallView};
+use crate::model::brief::{Fraction, RetryOn};
+
+impl CallView<'_> {
+    /// Its attempts one after the other, without those of proxies. It makes one, unless the brief says that it retries.
+    pub(crate) fn attempts_made(&self) -> u32 {
+        if self.retries() { self.retry().attempts } else { 1 }
+    }
+
+    /// Whether it sends a request again after its timeout. A call that retries does, unless `retry_on` leaves that out.
+    pub(crate) fn retries_timeouts(&self) -> bool {
+        let has_attempts = self.attempts_made() * self.retry().behind > 1;
+        has_attempts && self.raw.retry_on.as_ref().is_none_or(|on| on.contains(&RetryOn::Timeout))
+    }
+
+    /// Whether its time adds to that of the other calls of its caller. Calls overlap unless the brief says otherwise, so
+    /// that times are lower bounds.
+    pub(crate) fn is_in_turn(&self) -> bool {
+        self.raw.parallel == Some(false)
+    }
+}
+
+impl CacheView<'_> {
+    /// The share of its lookups that it answers: none without a stated hit ratio, so that loads are upper bounds.
+    pub(crate) fn hits(&self) -> f64 {
+        self.raw.hit_ratio.map_or(0.0, Fraction::get)
+    }
+}

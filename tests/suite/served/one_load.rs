@@ -1,0 +1,94 @@
+//! A finding, its row in the table of capacity and the simulation take the same load and the same time.
+
+use serde_json::Value;
+
+use super::worlds::BASE;
+use super::{assert_says, finding, json, promise, row};
+
+const WORKER: &str = "[service.worker]\nreplicas = 2\ncapacity = '200/s'\n";
+
+/// The use at the peak in the first row of a part.
+fn usual(brief: &str, part: &str) -> Option<f64> {
+    let report = json(&["derive"], brief);
+    report["capacity"]["rows"].as_array()?.iter().find(|row| row["entity"] == part)?["usual"].as_f64()
+}
+
+#[test]
+fn the_stated_rate_of_a_queue_is_the_load_of_its_consumer() {
+    let senders = [
+        "[call.send]\nfrom = 'api'\nto = 'jobs'\n[queue.jobs]\nkind = 'broker_queue'\non = 'worker'\n",
+        "[call.send]\nfrom = 'api'\nto = 'jobs'\n[dataset.jobs]\nproduct = 'kafka'\n[queue.jobs]\non = 'worker'\n",
+        "[call.send]\nfrom = 'api'\nto = 'worker'\nasync = true\nqueue = 'jobs'\n[queue.jobs]\nkind = 'broker_log'\n",
+    ];
+    for sender in senders {
+        // The workload has 300/s.
+        let brief = |rate: u32| format!("{BASE}{WORKER}{sender}rate_in = '{rate}/s'\n");
+        assert_eq!(finding(&brief(100), "OVL-02/service.worker"), None, "{sender}");
+        assert_eq!(usual(&brief(100), "service.worker"), Some(50.0));
+        let (_, text) = finding(&brief(500), "OVL-02/service.worker").unwrap();
+        assert!(text.contains("worker receives 500/s"), "{text}");
+        assert_eq!(usual(&brief(500), "service.worker"), Some(250.0));
+    }
+}
+
+#[test]
+fn a_full_pool_has_the_time_of_its_row() {
+    let far = "[region.us]\nzones = ['a']\n[topology]\nrtt = [{ between = ['eu/*', 'us/*'], p50 = '80ms' }]\n\
+               [service.far]\nplacement = ['us/a']\nlatency.p50 = '20ms'\n[call.far]\nfrom = 'api'\nto = 'far'\n\
+               timeout = '1s'\nattempts = 1\n";
+    let threads = "[limit.t]\nservice = 'api'\nkind = 'threads'\nscope = 'instance'\nlimit = 2\n";
+    // A thread also has the 20 ms of its own service.
+    let cases = [("max_concurrency = 2\n", "OVL-14/call.far", "100ms"), (threads, "OVL-09/limit.t", "120ms")];
+    for (limit, key, time) in cases {
+        let (grade, text) = finding(&format!("{BASE}{far}{limit}"), key).unwrap();
+        assert!(grade == "error" && text.contains(&format!("300/s x {time}")), "{text}");
+    }
+}
+
+#[test]
+fn the_zone_of_a_leader_interrupts_writes_under_any_placement() {
+    let zone = "[failure.f]\nmode = 'zone_loss'\nstance = 'tolerate_transparent'\n[call.db]\nfrom = 'api'\nto = 'db'\n";
+    for store in ["product = 'mongodb'\nreplication.n = 3", "product = 'rds_multi_az'"] {
+        let (state, evidence) = promise(&format!("{BASE}{zone}[dataset.db]\n{store}\n"), "survives/failure.f");
+        assert!(state == "broken" && evidence.contains("without the zone of its leader"), "{store}: {evidence}");
+    }
+}
+
+#[test]
+fn the_loss_of_a_hosted_machine_depends_on_the_number_of_replicas() {
+    let brief = format!("{BASE}[dataset.db]\nproduct = 'aurora'\n[call.db]\nfrom = 'api'\nto = 'db'\n");
+    assert_eq!(row(&brief, "machine/dataset.db")["waits_for"], serde_json::json!(["dataset.db.replication.n"]));
+}
+
+#[test]
+fn a_wait_for_an_optional_call_can_miss_a_latency_objective() {
+    let brief = |timeout: &str| {
+        format!(
+            "{BASE}[slo.fast]\nworkload = 'web'\nsli = 'latency'\nobjective = '99%'\nthreshold = '500ms'\n\
+             [service.recs]\n[call.recs]\nfrom = 'api'\nto = 'recs'\ncritical = false\ntimeout = '{timeout}'\n"
+        )
+    };
+    assert_says(&row(&brief("1s"), "hangs/service.recs")["users"], "miss the objective of 500ms");
+    assert!(crate::page::document_of(&brief("1s")).contains("miss the objective of 500 ms"));
+    assert!(!row(&brief("200ms"), "hangs/service.recs")["users"].to_string().contains("objective"));
+}
+
+fn simulated(brief: &str, fault: &str) -> Value {
+    json(&["simulate", "--fault", fault], brief)["scenarios"][0].clone()
+}
+
+#[test]
+fn the_simulation_names_the_attempts_and_the_hit_ratio_that_decide() {
+    let store = "[dataset.db]\ncapacity = '400/s'\nservice_time.mean = '10ms'\n\
+                 [call.db]\nfrom = 'api'\nto = 'db'\ntimeout = '200ms'\n";
+    let open = simulated(&format!("{BASE}{store}"), "capacity:db");
+    assert_eq!(open["verdict"], "undecided");
+    assert!(open.to_string().contains("call.db.attempts"), "{open}");
+    assert_eq!(simulated(&format!("{BASE}{store}attempts = 1\n"), "capacity:db")["verdict"], "recovers");
+
+    let cached =
+        format!("{BASE}{}attempts = 1\n[cache.hot]\non = 'api'\nstore = 'db'\n", store.replace("400/s", "200/s"));
+    let open = simulated(&cached, "capacity:api");
+    assert_says(&open["text"], "only if the hit ratio of hot is at least");
+    assert_eq!(simulated(&format!("{cached}hit_ratio = 0.9\n"), "capacity:api")["verdict"], "recovers");
+}
