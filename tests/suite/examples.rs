@@ -106,7 +106,7 @@ fn jobs_and_a_provider_show_their_risks() {
             "need 240 threads; `rails` has 60, so at the peak all its requests wait after 20 s",
             "hold 15 threads",
             "2% of the requests call `stripe`",
-            "| 80 | 80 | 400: enough |",
+            "| Up to 80 | 80 | 400: enough |",
             "at most 260 ms a request",
             "| `stripe` → `rails` (webhook) |",
             "\"An invoice is never charged twice\" | Not checked",

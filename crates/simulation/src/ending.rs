@@ -38,12 +38,22 @@ impl Engine<'_> {
     pub(super) fn may_end(&mut self, second: usize) -> bool {
         let is_due = |from: Option<u32>| from.is_some_and(|from| second >= from as usize);
         let mut stations = self.model.stations.iter().zip(&self.log.stations);
-        let is_down = || Tally::sum(&self.log.seconds[second.saturating_sub(GROWING_SECONDS)..second]).share() < 0.01;
+        let is_down = || self.is_down(second);
         self.log.is_lost = is_due(self.plan.may_fail_from)
             && stations
                 .any(|(model, log)| is_hopeless(model, &log.seconds) || is_stuck(model, &log.seconds) && is_down())
             && !self.log.calls.iter().any(|seconds| is_filling(seconds));
         self.log.is_lost || is_due(self.plan.may_end_from) && self.is_healthy(second)
+    }
+
+    fn is_down(&self, second: usize) -> bool {
+        Tally::sum(&self.log.seconds[second.saturating_sub(GROWING_SECONDS)..second]).share() < 0.01
+    }
+
+    /// Whether the requests still fail at a time when a recovered run could have ended.
+    pub(super) fn is_down_after_fault(&self) -> bool {
+        let second = ((self.now / crate::SECOND) as usize).min(self.log.seconds.len());
+        self.plan.may_end_from.is_some_and(|from| second >= from as usize) && self.is_down(second)
     }
 
     /// Whether nearly all recent requests were good, no station has a backlog, and no replica has restarted.

@@ -95,6 +95,35 @@ struct Engine<'a> {
 /// Simulates one run. The same arguments always give the same result.
 pub fn run(model: &Model, plan: &Plan, seed: u64, cancelled: &dyn Fn() -> bool) -> Result<Log, Stop> {
     let mut engine = Engine::new(model, plan, seed);
+    let events = run_events(&mut engine, cancelled)?;
+    Ok(Log { events, ..engine.into_log() })
+}
+
+/// The end of a run that may be cut.
+#[derive(Debug)]
+pub enum Ended {
+    Complete(Log),
+    /// It reached its limit of events long after the fault, while every request still failed.
+    Cut(Log),
+}
+
+/// Like [`run`], but it keeps the log of a run that is cut.
+pub fn run_or_cut(model: &Model, plan: &Plan, seed: u64) -> Result<Ended, Stop> {
+    let mut engine = Engine::new(model, plan, seed);
+    match run_events(&mut engine, &|| false) {
+        Ok(events) => Ok(Ended::Complete(Log { events, ..engine.into_log() })),
+        Err(Stop::TooManyEvents) if engine.is_down_after_fault() => {
+            engine.end = engine.now;
+            engine.log.seconds.truncate((engine.now / SECOND) as usize);
+            Ok(Ended::Cut(Log { events: plan.max_events, ..engine.into_log() }))
+        }
+        Err(stop) => Err(stop),
+    }
+}
+
+/// Returns the number of events.
+fn run_events(engine: &mut Engine<'_>, cancelled: &dyn Fn() -> bool) -> Result<u64, Stop> {
+    let model = engine.model;
     let deadlines = model.workloads.iter().filter(|w| w.measured).map(|w| w.deadline);
     let grace = deadlines.map(|deadline| if deadline < NEVER { deadline } else { GRACE }).max().unwrap_or(0);
     let grace = grace.min(LONGEST_GRACE);
@@ -115,7 +144,7 @@ pub fn run(model: &Model, plan: &Plan, seed: u64, cancelled: &dyn Fn() -> bool) 
         engine.now = at;
         engine.happen(event, subject);
     }
-    Ok(Log { events, ..engine.into_log() })
+    Ok(events)
 }
 
 impl<'a> Engine<'a> {

@@ -61,7 +61,13 @@ pub(crate) fn assumptions(w: &System<'_>, rows: &[Row]) -> Vec<Phrase> {
             Phrase::listed(&unplaced, NAMED)
         ));
     }
-    all.extend(of_rows(rows, &unplaced));
+    let has_zone_row = rows.iter().flat_map(|row| &row.causes).any(|(kind, _)| *kind == Kind::Zone);
+    let spread = if has_zone_row && zones(w).len() > 1 { unplaced_services(w) } else { Vec::new() };
+    if !spread.is_empty() {
+        let names = Phrase::listed(&spread, NAMED);
+        all.push(phrase!("the instances of {names} spread over the zones of the first region"));
+    }
+    all.extend(of_rows(rows, &[unplaced, spread].concat()));
     all.extend(w.datasets().filter_map(|d| leader_zone(&d)).take(NAMED));
     let unshared = w.caches().filter(|cache| has_load && cache.lacks_shares());
     all.extend(
@@ -74,7 +80,6 @@ pub(crate) fn assumptions(w: &System<'_>, rows: &[Row]) -> Vec<Phrase> {
     {
         all.push(phrase!("a hit ratio applies to all requests of a workload without a share of writes"));
     }
-    let has_zone_row = rows.iter().flat_map(|row| &row.causes).any(|(kind, _)| *kind == Kind::Zone);
     if has_zone_row && w.services().any(|s| s.is_spread_unevenly()) {
         all.push(phrase!("a lost zone has the most instances of each service"));
     }
@@ -109,8 +114,8 @@ pub(crate) fn assumptions(w: &System<'_>, rows: &[Row]) -> Vec<Phrase> {
     if has_load && w.limits().any(rejects) {
         all.push(phrase!("a request that finds no free thread by chance is rejected"));
     }
-    if has_load && w.calls().any(|call| holds_thread_untimed(&call)) {
-        all.push(phrase!("calls without a stated latency take no time"));
+    if has_load && w.calls().any(|call| call.holds_thread_untimed()) {
+        all.push(phrase!("a call without a stated mean or median takes almost no time"));
     }
     all.extend(w.queues().filter_map(|q| parallel_consumers(&q)).take(NAMED));
     if has_load && w.written().as_filed().r#move.values().any(|own| own.apply_rate.is_some()) {
@@ -130,7 +135,18 @@ pub(crate) fn assumptions(w: &System<'_>, rows: &[Row]) -> Vec<Phrase> {
     all
 }
 
-/// The assumptions of some rows, apart from the places of the datasets in `told`.
+fn unplaced_services(w: &System<'_>) -> Vec<Id> {
+    let mut all = Vec::new();
+    for s in w.services() {
+        let placement = s.placement();
+        if s.needs_capacity() && placement.value.is_some() && !placement.stated() {
+            all.push(*s.id);
+        }
+    }
+    all
+}
+
+/// The assumptions of some rows, apart from the places of the parts in `told`.
 fn of_rows(rows: &[Row], told: &[Id]) -> IndexSet<Phrase> {
     let mut unplaced = IndexSet::new();
     let mut all = IndexSet::new();
@@ -139,8 +155,9 @@ fn of_rows(rows: &[Row], told: &[Id]) -> IndexSet<Phrase> {
             Assumption::FirstRegion(part) | Assumption::InLostZone(part) => unplaced.extend(part.id),
             Assumption::EmptyCache(cache) => _ = all.insert(phrase!("the cache {} answers nothing", cache.name())),
             Assumption::OneAttempt(_) => _ = all.insert("a call without stated attempts is made once".into()),
+            Assumption::NoBackoff(_) => _ = all.insert("a retry without a stated backoff follows at once".into()),
             // Only one row uses each, and says so.
-            Assumption::NoHiddenRetries(_) | Assumption::TimedPoolWait(_) => {}
+            Assumption::NoWaitForRetry(_) | Assumption::NoHiddenRetries(_) | Assumption::TimedPoolWait(_) => {}
         }
     }
     unplaced.retain(|id| !told.contains(id));
@@ -163,14 +180,4 @@ fn parallel_consumers(q: &QueueView<'_>) -> Option<Phrase> {
     let (active, worker) = (q.throughput()?.active?, q.worker()?);
     let is_assumed = !q.consumers().stated() && worker.stated().replicas().unwrap_or(1) < active.count;
     is_assumed.then(|| phrase!("{} processes {} messages of {} at a time", worker.id, active.count, q.id))
-}
-
-/// Whether the threads of its caller are counted from a time that lacks the wait for it.
-fn holds_thread_untimed(call: &CallView<'_>) -> bool {
-    let is_counted = |s: ServiceView<'_>| {
-        s.busy_time().is_some() && s.stated().latency().is_none() && call.system().threads_of(s.id).is_some()
-    };
-    call.is_awaited()
-        && call.caller().is_some_and(is_counted)
-        && call.callee().is_some_and(|to| to.busy_time().is_none() && to.stated().latency().is_none())
 }

@@ -7,6 +7,7 @@ use crate::evaluation::rules::{
     BROKEN_CHECK, BROKEN_WITH_CHANGES, CONTRADICTED, Finding, FindingSummaries, Fix, FixWords, Grade, Listed,
     PromiseKind, Recommender, Topic, Touches, Trial, VIOLATED, by_rule,
 };
+use crate::model::brief::states::Stage;
 use crate::model::brief::{Brief, Date, Edit, Id, OptionVerdict};
 use crate::model::system::{FieldRef, System};
 use crate::text::{Phrase, agree, phrase};
@@ -129,9 +130,11 @@ pub(crate) fn is_unsafe_repeat(finding: &Finding) -> bool {
     finding.rule.breaks.contains(&PromiseKind::Once) && finding.rule.topic != Topic::Protection
 }
 
-/// Each trial checks the whole brief, so a large one gets few; the fixes of its other risks are those of their rules.
+/// Each trial checks the whole brief in all its phases, so a large one gets few; the fixes of its other risks are those
+/// of their rules.
 fn most_trials(brief: &Brief) -> usize {
-    (600 / (brief.call.len() + brief.service.len() + 50)).min(8)
+    let phases = if brief.stage() == Some(Stage::Target) { brief.as_filed().phase.len() } else { 0 };
+    (600 / ((brief.call.len() + brief.service.len()) * (1 + phases) + 50)).min(8)
 }
 
 /// Whether the author has rejected an option that a fix contains.
@@ -232,12 +235,16 @@ fn merge_twins(risks: &mut Vec<Risk>) {
     });
 }
 
+fn conflict(a: &Fix, b: &Fix) -> bool {
+    a.edits.iter().any(|own| b.edits.iter().any(|other| own.path() == other.path() && own != other))
+}
+
 /// Merges the risks that the fix of one removes. Returns whether that risk went into an earlier one.
 fn absorb(risks: &mut Vec<Risk>, place: usize, trial: &Recommender<'_>) -> bool {
     let is_repair = |fix: &Fix| !fix.edits.is_empty() && fix.touches != Touches::Promise;
     let Some(fix) = risks[place].fix.clone().filter(is_repair) else { return false };
-    // An earlier risk that has a repair keeps it.
-    let lacks_repair = |risk: &Risk| !risk.fix.as_ref().is_some_and(is_repair);
+    // An earlier risk that has a repair keeps it, unless the two would give one field two values.
+    let lacks_repair = |risk: &Risk| !risk.fix.as_ref().is_some_and(|own| is_repair(own) && !conflict(own, &fix));
     let candidates: Vec<usize> =
         (0..risks.len()).filter(|other| *other > place || *other < place && lacks_repair(&risks[*other])).collect_vec();
     if candidates.is_empty() {

@@ -23,12 +23,16 @@ pub(super) fn shortage(w: &System<'_>, failure: Option<FieldRef>, counts: impl F
     let row = sizing(w).rows.iter().filter(|row| row.weight != Weight::Advice).find(is_short)?;
     let (need, has) = (row.measure.show(row.measure.at_least(row.need_in(failure)?)), row.measure.show(row.has?));
     let text = phrase!("{}: needs {need}, has {has}", row.title());
-    Some(Evidence::Refuted {
-        text,
-        inputs: row.trace.clone(),
-        rule: &TOO_SMALL,
-        entities: vec![row.at, row.field.field("")],
-    })
+    let mut inputs = row.trace.clone();
+    // Over the zones of several regions, a service would lose less with one of them.
+    let mode = failure.and_then(|at| *w.failure(at.name())?.stated().mode());
+    if let Some(s) = w.service(row.name()).filter(|s| s.at == row.at && !s.placement().stated())
+        && mode == Some(FailureMode::ZoneLoss)
+        && w.stated().region().len() > 1
+    {
+        inputs.wait_for(s.at.field("placement"));
+    }
+    Some(Evidence::Refuted { text, inputs, rule: &TOO_SMALL, entities: vec![row.at, row.field.field("")] })
 }
 
 /// The first part that gets messages without a queue, and has less than it needs in a failure. No request waits for it,

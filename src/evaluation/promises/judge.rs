@@ -11,6 +11,7 @@ use crate::evaluation::numbers::Figure;
 use crate::evaluation::rules::{
     CONTRADICTED, FindingSummaries, FindingSummary, Grade, Listed, PromiseKind, Rule, disproves,
 };
+use crate::model::system::facts::DatasetView;
 use crate::model::system::{FieldRef, Provenance, System};
 use crate::text::number::thousands;
 
@@ -166,7 +167,7 @@ impl<'a> Judge<'a> {
         if let Evidence::Refuted { inputs, rule, entities, .. } = &evidence
             && inputs.is_proven()
             && let Some(first) = entities.first()
-            && findings.iter().all(|(finding, _)| !is_about(finding, first))
+            && findings.iter().all(|(finding, _)| !finding.grade().is_proven() || !is_about(finding, first))
         {
             // The first finding is named beside the evidence, so it has to be about the same part.
             let mut own = self.reporting(subject.kind, rule, &entities[..1], true);
@@ -189,6 +190,9 @@ impl<'a> Judge<'a> {
                 waits_for.extend(inputs.deciding().iter().map(|input| input.at));
             }
             let mut seen = foldhash::HashSet::default();
+            for field in &mut waits_for {
+                *field = open_field(self.system, *field);
+            }
             waits_for.retain(|field| seen.insert(*field));
             match evidence {
                 Evidence::Gap(gap) if findings.is_empty() => (State::Open, gap),
@@ -265,4 +269,11 @@ pub(super) fn is_about(finding: &FindingSummary, entity: &FieldRef) -> bool {
         (at.kind, at.id) == (entity.kind, entity.id) && at.sub.zip(entity.sub).is_none_or(|(a, b)| a == b)
     };
     finding.at.iter().any(same)
+}
+
+/// The field to ask for in place of another. The stated replicas of a product give its voters, once the scheme is known.
+fn open_field(w: &System<'_>, field: FieldRef) -> FieldRef {
+    let is_counted = |d: DatasetView<'_>| d.stated().product().is_some() && d.replication().stated().n().is_some();
+    let has_replicas = w.dataset(field.name()).is_some_and(is_counted);
+    if field.field == "replication.voters" && has_replicas { field.field("replication.scheme") } else { field }
 }

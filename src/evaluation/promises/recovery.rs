@@ -29,6 +29,9 @@ fn of_fault(w: &System<'_>, tried: &Tried, is_subject: bool) -> Evidence {
         Outcome::Fails(_) | Outcome::Near(_) => Evidence::NoMethod(phrase!(
             "its recovery is too near the limit for a short simulation; run `dsbench simulate`"
         )),
+        Outcome::Unconfirmed(_) => {
+            Evidence::NoMethod(phrase!("a short simulation ends before it recovers; run `dsbench simulate`"))
+        }
         Outcome::Open(fields) if is_subject => Evidence::pending(waiting_for(fields)),
         // Most clients retry a timeout, so a recovery that may depend on the opposite shows nothing.
         Outcome::Open(fields) => {

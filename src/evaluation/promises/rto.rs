@@ -152,10 +152,11 @@ fn failover(d: &DatasetView<'_>, rto: f64, restore: Option<&Row>) -> Evidence {
             && (r.n().value == Some(1) || scheme.has_leader() && r.failover_mode().value == Some(FailoverMode::None))
     {
         let restored = restore.filter(|row| row.weight == Weight::Error && d.stated().backup().is_some());
-        return restored.map_or_else(
-            || Evidence::NoMethod(phrase!("no replica takes over, and no backup replaces it")),
-            |_| Evidence::pending(t),
-        );
+        return match (restored, d.stated().backup()) {
+            (Some(_), _) => Evidence::pending(t),
+            (None, Some(_)) => Evidence::NoMethod(phrase!("no replica takes over, and no backup replaces it")),
+            (None, None) => Evidence::NoMethod(phrase!("no replica takes over, and the brief states no backup")),
+        };
     }
     if scheme.is_single_leader() && r.failover_mode().value == Some(FailoverMode::Manual) {
         if !r.is_described() {

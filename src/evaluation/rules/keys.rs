@@ -207,8 +207,16 @@ fn keys_of(
                 .for_each(|failure| _ = crate::evaluation::numbers::served::tolerance::tolerance(&failure));
             Vec::new()
         };
-        let found =
-            parallel::flat_map(RULES.len() + 1, PAIR, |i| i.checked_sub(1).map_or_else(judge_failures, of_rule));
+        let task = |i: usize| match i {
+            // The phases of a change take about as long as the simulation that the first rules wait for.
+            0 => {
+                super::course::course(system);
+                Vec::new()
+            }
+            1 => judge_failures(),
+            _ => of_rule(i - 2),
+        };
+        let found = parallel::flat_map(RULES.len() + 2, PAIR, task);
         let place = |rule: &Rule| RULES.iter().position(|r| *r == rule);
         RULES.iter().filter(|r| r.looks_back).fold(found, |mut found, rule| {
             let behind = found.partition_point(|k| place(k.rule) < place(rule));

@@ -343,7 +343,9 @@ impl Window<'_> {
         let (name, share, culprit) = match station {
             Some(i) => (design.stations[i].name(), share(i), Culprit::Overloaded(vec![i])),
             None => {
-                self.call_with_most(|c| c.rejected).map(|(i, x)| (Phrase::of(design.calls[i]), x, Culprit::None))?
+                let (call, share) = self.call_with_most(|c| c.rejected)?;
+                let (id, has_pool) = (design.calls[call], design.model.calls[call].guards.pool.is_some());
+                (Phrase::of(id), share, if has_pool { Culprit::Pool(id) } else { Culprit::None })
             }
         };
         Some(Cause { culprit, text: phrase!("A limit of {name} rejects {} of the attempts.", whole_percent(share)) })

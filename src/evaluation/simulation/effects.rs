@@ -8,8 +8,8 @@ use super::options::Error;
 use crate::evaluation::numbers::outcome::Event;
 use crate::evaluation::numbers::served::{self, World};
 use crate::model::brief::{FailureMode, Id, Span};
-use crate::model::system::System;
 use crate::model::system::loss::{Part, RemainingReplicas};
+use crate::model::system::{FieldRef, System};
 
 /// The time until callers avoid a lost instance, if no failure of the brief states it, ms.
 const DETECTION: f64 = 10_000.0;
@@ -162,10 +162,21 @@ impl Effects<'_> {
             }
         }
         let state = served::state(w, &World::after(Event::Places(lost.to_vec())));
+        let is_stopped = |at: &FieldRef| w.network().part(at).is_some_and(|part| state.conditions[part].stop.is_some());
+        for (cache, id) in self.design.caches.iter().enumerate() {
+            if is_stopped(&FieldRef::entity("cache", id)) {
+                self.add(Effect::Cold(cache, 1.0), 0.0, 0.0);
+            }
+        }
+        for q in w.queues().filter(|q| is_stopped(&q.at)) {
+            for station in self.design.stations_named(q.id) {
+                self.add(Effect::Station(station, Harm::Closed), 0.0, length);
+                self.add(Effect::Station(station, Harm::Capacity(0.0)), 0.0, length);
+            }
+        }
         for d in w.datasets() {
-            let is_stopped = w.network().part(&d.at).is_some_and(|part| state.conditions[part].stop.is_some());
             let left = RemainingReplicas::after(&d, &lost);
-            if is_stopped && !d.is_cache() || left.as_ref().is_some_and(|left| left.stopped(&d).is_some()) {
+            if is_stopped(&d.at) && !d.is_cache() || left.as_ref().is_some_and(|left| left.stopped(&d).is_some()) {
                 self.stall_users(w, d.id, length);
                 continue;
             }

@@ -75,9 +75,9 @@ pub(super) fn worst_utilisation(design: &Design, station: usize) -> f64 {
 }
 
 /// Whether a station works off the largest backlog that disturbances can leave, even if every request is retried.
-pub(super) fn drains(design: &Design, station: usize, disturbances: &[Disturbance]) -> bool {
-    let Some(capacity) = design.capacity(station) else { return worst_utilisation(design, station).is_finite() };
-    let worst = worst_utilisation(design, station);
+/// `worst` is its worst utilisation.
+pub(super) fn drains(design: &Design, station: usize, worst: f64, disturbances: &[Disturbance]) -> bool {
+    let Some(capacity) = design.capacity(station) else { return worst.is_finite() };
     // In seconds of its work.
     let backlog = |d: &Disturbance| {
         let seconds = (d.until - d.from) as f64 / SECOND as f64;

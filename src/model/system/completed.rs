@@ -23,6 +23,16 @@ impl CallView<'_> {
     pub(crate) fn is_in_turn(&self) -> bool {
         self.raw.parallel == Some(false)
     }
+
+    /// Whether the threads of its caller are counted from a time that lacks most of the wait for it.
+    pub(crate) fn holds_thread_untimed(&self) -> bool {
+        let (Some(caller), Some(callee)) = (self.caller(), self.callee()) else { return false };
+        let is_counted = caller.busy_time().is_some()
+            && caller.stated().latency().is_none()
+            && self.system().threads_of(caller.id).is_some();
+        let has_median = callee.stated().latency().as_ref().is_some_and(|latency| latency.p50.is_some());
+        self.is_awaited() && is_counted && callee.busy_time().is_none() && !has_median
+    }
 }
 
 impl CacheView<'_> {

@@ -36,6 +36,10 @@ impl Level {
         NAMES.iter().position(|own| own.eq_ignore_ascii_case(name.trim())).map(|place| levels[place])
     }
 
+    pub fn is_name(text: &str) -> bool {
+        NAMES.iter().any(|name| name.eq_ignore_ascii_case(text.trim()))
+    }
+
     pub fn size(self) -> u64 {
         let (Self::Local(size) | Self::Each(size) | Self::Any(size)) = self;
         size

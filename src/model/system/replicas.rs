@@ -1,5 +1,6 @@
 //! The replicas of a dataset: where they are, and which sets of them reads, writes and elections need.
 
+use super::consistency_levels::Level;
 use super::fact::{FieldRef, Known, Origin, Shown};
 use super::facts::{DatasetView, OperationView, ReplicationView, ServiceView, majority, region_of, resolve};
 use super::provenance::Provenance;
@@ -109,6 +110,11 @@ impl DatasetView<'_> {
             r.raw.quorum.as_ref().filter(|_| !matches!(scheme, Scheme::ExternalManaged | Scheme::Custom))
         {
             let (reads, writes) = (pair.reads.as_ref()?, pair.writes.as_ref()?);
+            // A consistency level is left only where the number of replicas is not stated.
+            if Level::is_name(&reads.0) || Level::is_name(&writes.0) {
+                t.wait_for(r.at.field("replication.n"));
+                return None;
+            }
             let at = r.at.field("replication.quorum");
             t.note(at, Origin::Stated, Shown::Text(format!("reads {reads}, writes {writes}").into()));
             let system = QuorumSystem::from_both(&reads.0, &writes.0).ok()?;

@@ -24,7 +24,7 @@ fn a_provider_that_every_request_may_call_is_a_risk_to_the_threads() {
             "Which parts = api -> mysql, {provider}\nat the peak = 120/s\ninstances of api = 4\nof api work = 10
              one attempt at {provider} = {timeout}\ntry a call to {provider} = 3"
         );
-        let risk = format!("**If `{provider}` hangs, all requests wait for a thread.**");
+        let risk = format!("**If `{provider}` hangs, requests find no free thread.**");
         assert_documents(&session(NEW, &script), &[&risk, &format!("Is a repeated call to `{provider}` harmless")]);
     }
 }

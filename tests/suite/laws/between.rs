@@ -45,6 +45,20 @@ fn names_that_are_ordinary_words_change_nothing_else() {
     });
 }
 
+#[test]
+fn every_link_within_a_document_has_its_heading() {
+    holds(40, |answer, trial| {
+        let document = document_of(&answer.design.text());
+        let headings = document.lines().filter_map(|line| line.strip_prefix('#'));
+        let anchors: Vec<String> =
+            headings.map(|line| line.trim_start_matches(['#', ' ']).to_lowercase().replace(' ', "-")).collect();
+        for link in document.split("](#").skip(1) {
+            let anchor = link.split(')').next().unwrap();
+            trial.expect(anchors.iter().any(|own| own == anchor), || format!("no heading for #{anchor}"));
+        }
+    });
+}
+
 /// Expects the same states of the promises and the same good requests, in the rows that `is_compared` accepts.
 fn expect_alike(old: &Answer, new: &Answer, is_compared: fn(&Value) -> bool, trial: &mut Trial) {
     for row in old.list("failures").iter().filter(|row| is_compared(row)) {
@@ -196,6 +210,7 @@ fn two_values(design: &Design, path: &str) -> [String; 2] {
         "placement" => [["eu/a", "eu/b", "eu/c"], other].map(|zones| format!("{:?}", &zones[..copies])),
         "hit_ratio" => ["0.1", "0.95"].map(String::from),
         "attempts" => ["1", "3"].map(String::from),
+        "backoff" => ["{ kind = 'none' }", "{ kind = 'fixed', base = '1s', jitter = 'none' }"].map(String::from),
         "max_pending" => ["0", "1000"].map(String::from),
         _ => panic!("no values for {path}"),
     }

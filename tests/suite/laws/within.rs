@@ -23,7 +23,7 @@ fn time_after(sentence: &str, words: &str) -> Option<f64> {
 #[test]
 fn every_statement_of_an_answer_agrees_with_the_others_and_with_the_brief() {
     holds(120, |answer, trial| {
-        for law in [goals_match_rows, references, stated_is_stated, lost_parts, waiting_time, arithmetic] {
+        for law in [goals_match_rows, references, stated_is_stated, lost_parts, lost_data, waiting_time, arithmetic] {
             law(answer, trial);
         }
     });
@@ -83,6 +83,21 @@ fn lost_parts(answer: &Answer, trial: &mut Trial) {
             (answer.row(part).and_then(good), answer.row(whole).and_then(good))
         {
             trial.expect(in_all <= least + 0.01, || format!("{part} serves {least}, and {whole} serves {in_all}"));
+        }
+    }
+}
+
+/// Two machines take no less data with them than one, and a backup that the brief does not mention may exist.
+fn lost_data(answer: &Answer, trial: &mut Trial) {
+    for dataset in answer.design.entities("dataset") {
+        let [one, two] = ["machine", "two-machines"].map(|kind| answer.row(&format!("{kind}/{dataset}")));
+        if let Some((one, two)) = one.zip(two).filter(|(one, _)| text(&one["data"]).contains(" lose")) {
+            trial.expect(two["data"] != "no loss", || format!("{one}, but {two}"));
+        }
+    }
+    for row in answer.list("failures") {
+        for clause in text(&row["data"]).split("; ").filter(|clause| clause.contains("loses all data")) {
+            trial.expect(clause.contains("unless it has a backup"), || row.to_string());
         }
     }
 }

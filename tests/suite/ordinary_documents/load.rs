@@ -211,7 +211,10 @@ fn every_call_waits_for_a_store_that_hangs_behind_a_pool() {
         let text = with_threads(30, 5, "waits = true", &[("attempts = 1", &pooled)]);
         assert_has(
             &text,
-            &["800 calls/s to `parcels` wait 300 ms each", "calls without a stated latency take no time"],
+            &[
+                "800 calls/s to `parcels` wait 300 ms each",
+                "a call without a stated mean or median takes almost no time",
+            ],
         );
     }
 }

@@ -16,7 +16,7 @@ fn the_rows_of_both_regions_name_the_place_that_they_assume() {
         assert_says(&lost["users"], "(if api runs only in eu)");
         assert_eq!(lost["assumed"], json!(["service.api.placement"]));
     }
-    assert!(document_of(&brief).contains("`api` runs in the first region"));
+    assert!(document_of(&brief).contains("the instances of `api` spread over the zones of the first region"));
 }
 
 #[test]

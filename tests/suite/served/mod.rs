@@ -3,6 +3,7 @@
 mod availability;
 mod causes;
 mod conditions;
+mod full_parts;
 pub mod generated;
 mod interruptions;
 mod load;
@@ -11,6 +12,7 @@ mod one_load;
 mod ordinary;
 mod stores;
 mod table;
+mod unstated;
 mod worlds;
 
 use serde_json::Value;

@@ -30,7 +30,7 @@ fn profiles_in_two_data_centres() {
             [
                 "any region fails",
                 "50% of the requests fail until traffic moves",
-                "loses the writes that are not yet replicated",
+                "can lose the writes that are not yet replicated",
             ],
             ["any region is cut off", "both sides go on, with stale reads", "the later timestamp wins"],
             ["cassandra hangs", "all requests fail after 1.2s", "a write that timed out may still take effect"],
@@ -72,7 +72,11 @@ fn analytics_through_a_log() {
                 "all requests of queries fail; messages wait in kafka",
                 "no loss in kafka unless it lasts 72h",
             ],
-            ["a machine of clickhouse fails", "no errors", "clickhouse loses the writes that are not yet replicated"],
+            [
+                "a machine of clickhouse fails",
+                "no errors",
+                "clickhouse can lose the writes that are not yet replicated",
+            ],
         ],
     );
 }

@@ -41,6 +41,29 @@ fn near_the_limit_it_is_a_warning() {
 }
 
 #[test]
+fn a_collapse_that_is_too_long_to_confirm_is_a_warning() {
+    // Each call to recs adds events to a run.
+    let text = "schema = 6
+        workload.web = { entry_service = 'api', rate_peak = '600/s', deadline = '5s' }
+        failure.f = { mode = 'node_loss', stance = 'tolerate_degraded' }
+        service.api = { replicas = 6, instance_capacity = '180/s', service_time.mean = '50ms' }
+        service.worker = { replicas = 3, instance_capacity = '1000/s' }
+        dataset.db = { product = 'rds_multi_az', capacity = '2400/s' }
+        queue.jobs = { on = 'worker', kind = 'broker_queue' }
+        call.read = { from = 'api', to = 'db', timeout = '200ms', attempts = 2, retry_on = ['timeout'] }
+        call.send = { from = 'api', to = 'jobs', timeout = '5s', attempts = 1 }
+        call.write = { from = 'worker', to = 'db', timeout = '1s', attempts = 1 }
+        service.recs = { capacity = '50000000/s' }
+        call.recs = { from = 'api', to = 'recs', timeout = '1s', attempts = 1, per_request = 3 }";
+    for (calls, severity, words) in [(3, Warn, "may not recover"), (1, Error, "does not recover")] {
+        let brief = dsbench::brief::read(&text.replace("per_request = 3", &format!("per_request = {calls}"))).unwrap();
+        let all = api::check(&brief, None).open;
+        let found = all.iter().find(|f| f.rule.id == "OVL-23").unwrap();
+        assert!(found.severity == severity && found.text.contains(words), "{}", found.text);
+    }
+}
+
+#[test]
 fn the_minimum_of_a_budget_counts_for_each_client() {
     let budget = |minimum: &str| {
         format!(

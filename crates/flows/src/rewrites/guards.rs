@@ -152,11 +152,7 @@ pub(super) fn only_if_absent(site: &Site<'_>) -> Option<Rewrite> {
         .find(|read| read.last().is_some_and(|own| own.text == key.text))?;
     let splices =
         [vec![replacement(value, format!("{} nx", value.text))], site.failing_if(|name| format!("not {name}"))];
-    Some(site.rewrite(
-        Cost::Condition,
-        format!("set {} only if it is absent", key.text),
-        splices.concat(),
-    ))
+    Some(site.rewrite(Cost::Condition, format!("set {} only if it is absent", key.text), splices.concat()))
 }
 
 /// MySQL can index only the start of one.

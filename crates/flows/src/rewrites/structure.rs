@@ -54,10 +54,7 @@ pub(super) fn leader_read(site: &Site<'_>) -> Option<Rewrite> {
 
 pub(super) fn row_lock(site: &Site<'_>) -> Option<Rewrite> {
     let read = Clauses::of(site.item, &["select"]).filter(|read| read.behind("for").is_none())?;
-    let (lock, words) = (
-        vec![insertion(read.end(), " for update")],
-        format!("read {} with `for update`", read.table),
-    );
+    let (lock, words) = (vec![insertion(read.end(), " for update")], format!("read {} with `for update`", read.table));
     Some(if site.is_in_transaction() {
         site.rewrite(Cost::RowLock, words, lock)
     } else {
@@ -74,10 +71,8 @@ pub(super) fn transaction(site: &Site<'_>) -> Option<Rewrite> {
 pub(super) fn level(site: &Site<'_>, higher: Level) -> Option<Rewrite> {
     let Kind::Transaction { store, level, .. } = &site.item.kind else { return None };
     (level.unwrap_or(site.store(store)?.1.default_level) < higher).then(|| {
-        let words = format!(
-            "use the level {}, at which a conflict fails the transaction and needs a retry",
-            higher.words()
-        );
+        let words =
+            format!("use the level {}, at which a conflict fails the transaction and needs a retry", higher.words());
         site.rewrite(Cost::Level, words, vec![(store.end()..site.item.line.end(), format!(" {}:", higher.words()))])
     })
 }

@@ -28,7 +28,7 @@ pub(in crate::documents::export) fn rows(p: &Page<'_>, wanted: impl Fn(&Row) -> 
         // The last line of the document names the assumption about the size of an item, once.
         let need = if row.is_lower_bound() { format!("At least {need}") } else { need };
         let need = if row.is_problem() { format!("**{need}**") } else { need };
-        [p.cell(row.title()), usual, need, has, p.cell(row.arithmetic_with(None))]
+        [p.cell(row.title()), crate::text::capital(&usual), need, has, p.cell(row.arithmetic_with(None))]
     });
     paragraphs([table(["Part", "Usual peak", "Needs", "Has", "Because"], rows), p.more(omitted, "row", "capacity")])
 }

@@ -61,7 +61,8 @@ fn quorums(p: &Page<'_>, own: &Comparison, is_named: bool) -> String {
     let cells = |row: &Vec<String>| row.iter().map(|text| p.cell(text)).collect_vec();
     let mut table =
         Table { caption: String::new(), head: cells(&own.head), rows: own.rows.iter().map(cells).collect_vec() };
-    table.rows[0][0] = format!("**{} (chosen)**", table.rows[0][0]);
+    let origin = if own.is_default { "default" } else { "chosen" };
+    table.rows[0][0] = format!("**{} ({origin})**", table.rows[0][0]);
     let caption = if is_named { format!("The quorums of {}:", code(own.at.name())) } else { String::new() };
     paragraphs([caption, table.compact()])
 }

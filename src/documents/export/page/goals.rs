@@ -5,6 +5,7 @@ use crate::collect::{CollectVec, OptionalList};
 use crate::documents::decision::prose::sentence;
 use crate::documents::export::escape::markdown;
 use crate::evaluation::assessment::risks::Risk;
+use crate::evaluation::assessment::tables::capacity::main_rows;
 use crate::evaluation::assessment::tables::goals::{Goal, goals};
 use crate::evaluation::assessment::tables::partitions::stances;
 use crate::evaluation::promises::State;
@@ -41,10 +42,12 @@ fn result(p: &Page<'_>, goal: &Goal<'_>) -> String {
     let with_reason = |state: &str| {
         if goal.reason.is_empty() { state.to_owned() } else { format!("{state}: {}", p.text(&goal.reason)) }
     };
-    let capacities = if p.places("design") && !p.places("overload") {
-        "[these capacities](#capacity)"
+    let capacities = if main_rows(p.system()).is_empty() {
+        format!("the capacities in {}", p.link("capacity"))
+    } else if p.places("design") && !p.places("overload") {
+        "[these capacities](#capacity)".to_owned()
     } else {
-        "the calculated capacities"
+        "the calculated capacities".to_owned()
     };
     let needs = if goal.needs_capacity { format!("Needs {capacities}") } else { String::new() };
     let sentences = |state: &str| {

@@ -3,6 +3,7 @@
 use crate::evaluation::numbers::outcome::{Event, Lost};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{Cause, Model, Served, Unit, World};
+use crate::model::system::wait::wait_of;
 
 /// The most names of one clause.
 const NAMED: usize = 3;
@@ -18,6 +19,10 @@ pub(crate) enum Assumption {
     EmptyCache(FieldRef),
     /// A call that times out is made once.
     OneAttempt(FieldRef),
+    /// A call that times out is repeated at once.
+    NoBackoff(FieldRef),
+    /// A call that is refused is repeated at once; a backoff would take much of the threads.
+    NoWaitForRetry(FieldRef),
     /// The client of a call does not retry, although the author is unsure of that.
     NoHiddenRetries(FieldRef),
     /// The timeout of a call includes its wait for a full pool.
@@ -32,6 +37,7 @@ impl Assumption {
             Self::FirstRegion(dataset) | Self::InLostZone(dataset) => dataset.field("replication.placement"),
             Self::EmptyCache(cache) => cache.field("hit_ratio"),
             Self::OneAttempt(call) => call.field("attempts"),
+            Self::NoBackoff(call) | Self::NoWaitForRetry(call) => call.field("backoff"),
             Self::NoHiddenRetries(call) => call.field("hidden_retries"),
             Self::TimedPoolWait(call) => call.field("max_pending"),
         }
@@ -115,6 +121,8 @@ fn calls(w: &System<'_>, world: &World, result: &Served) -> Vec<Assumption> {
             all.push(Assumption::OneAttempt(call.at));
         }
     }
+    // The parts whose requests fail after a timeout, which a further attempt would wait for again. Callees come first.
+    let mut waiting = Vec::new();
     for failing in &result.failing_calls {
         let edge = edges[failing.edge];
         let Some(call) = edge.call.and_then(|number| w.call_at(number)) else { continue };
@@ -127,8 +135,22 @@ fn calls(w: &System<'_>, world: &World, result: &Served) -> Vec<Assumption> {
                 all.push(Assumption::EmptyCache(model.at(*cache)));
             }
         }
-        if failing.times_out && !call.attempts().stated() && !call.retries() {
+        let times_out = failing.times_out || waiting.contains(&edge.to);
+        if times_out && !model.is_optional(failing.edge) {
+            waiting.push(edge.from);
+        }
+        if times_out && !call.attempts().stated() && !call.retries() {
             all.push(Assumption::OneAttempt(call.at));
+        }
+        if call.attempts_made() > 1 && call.stated().backoff().is_none() {
+            if failing.times_out && waits_for_all_attempts(&call, result) {
+                all.push(Assumption::NoBackoff(call.at));
+            } else if !failing.times_out
+                && call.is_optional()
+                && backoff_takes_threads(&call, result.admitted[edge.from])
+            {
+                all.push(Assumption::NoWaitForRetry(call.at));
+            }
         }
         if *call.stated().hidden_retries() == Some(CallHiddenRetries::Unknown) && call.is_optional() {
             all.push(Assumption::NoHiddenRetries(call.at));
@@ -150,7 +172,29 @@ fn calls(w: &System<'_>, world: &World, result: &Served) -> Vec<Assumption> {
     all
 }
 
-/// " (if api runs only in eu)", or nothing. The attempts apply to so many rows that a document states them once.
+/// Whether no earlier timeout ends the requests that wait for a call.
+fn waits_for_all_attempts(call: &CallView<'_>, result: &Served) -> bool {
+    let Some(Or::A(timeout)) = call.stated().timeout() else { return false };
+    let all_ms = timeout.get() * f64::from(call.attempts_made());
+    for own in &result.requests {
+        let deadline = call.system().workload(own.workload.name()).and_then(|x| *x.stated().deadline());
+        if own.stalled.0 > 0.0 && own.stalled.1 >= 0.99 * all_ms && deadline.is_none_or(|time| time.get() > all_ms) {
+            return true;
+        }
+    }
+    false
+}
+
+/// Whether some requests a second would take half of the threads of a part while they wait for an ordinary backoff.
+fn backoff_takes_threads(call: &CallView<'_>, per_s: f64) -> bool {
+    let attempts = call.attempts_made();
+    let Some(wait) = wait_of(call, &mut Provenance::new()) else { return false };
+    let Ok(time) = crate::formulas::backoff::call_time(attempts, 1.0, &wait.backoff) else { return false };
+    let waiting = per_s * (time.worst_ms - f64::from(attempts)) / 1000.0;
+    Model::of(call.system()).fewest_slots().is_some_and(|slots| 2.0 * waiting > slots)
+}
+
+/// " (if api runs only in eu)", or nothing. Attempts and backoffs apply to so many rows that a document states them once.
 pub(super) fn condition(w: &System<'_>, assumed: &[Assumption]) -> Phrase {
     let mut in_first = Vec::new();
     let mut in_lost = Vec::new();
@@ -160,7 +204,10 @@ pub(super) fn condition(w: &System<'_>, assumed: &[Assumption]) -> Phrase {
             Assumption::FirstRegion(part) => in_first.push(part.name()),
             Assumption::InLostZone(part) => in_lost.push(part.name()),
             Assumption::EmptyCache(cache) => clauses.push(phrase!("the cache {} answers none of them", cache.name())),
-            Assumption::OneAttempt(_) => {}
+            Assumption::OneAttempt(_) | Assumption::NoBackoff(_) => {}
+            Assumption::NoWaitForRetry(call) => {
+                clauses.push(phrase!("{} is retried without a backoff, which would hold threads", call.name()));
+            }
             Assumption::NoHiddenRetries(call) => clauses.push(phrase!("the client of {} does not retry", call.name())),
             Assumption::TimedPoolWait(call) => {
                 clauses.push(phrase!("the timeout of {} includes the wait for its pool, which is full", call.name()));

@@ -54,7 +54,7 @@ fn stored(w: &System<'_>, result: &Served) -> Vec<Stake> {
             other => *other == Event::Machines(1),
         };
         Some(match outcome.lost {
-            Lost::Recent if d.is_cache() && !is_broker && struck.event == Event::Machines(1) => {
+            Lost::Recent if d.is_cache() && !is_broker => {
                 (phrase!("{} can lose its latest entries and invalidations", d.id), None)
             }
             _ if d.is_cache() && !is_broker => return None,
@@ -78,7 +78,10 @@ fn stored(w: &System<'_>, result: &Served) -> Vec<Stake> {
             Lost::All | Lost::Recent => {
                 // Without a quorum no replica takes over, so the writes come back with the place.
                 let is_halted = matches!(outcome.writes, Writes::Stop { lack: Lack::Quorum, .. });
-                let may_return = (outcome.lost == Lost::All || is_halted) && matches!(struck.event, Event::Places(_));
+                // A provider keeps its disks apart from its machines.
+                let keeps_disks = matches!(struck.event, Event::Places(_))
+                    || d.stated().product().is_some_and(StoreProduct::is_hosted) && d.medium() != "memory";
+                let may_return = (outcome.lost == Lost::All || is_halted) && keeps_disks;
                 let unless = match () {
                     () if may_return => DESTROYED,
                     // For a store that requests need, the effect on users has this condition.
@@ -88,8 +91,13 @@ fn stored(w: &System<'_>, result: &Served) -> Vec<Stake> {
                     () => "",
                 };
                 let harm = if outcome.lost == Lost::All { Harm::LostAll(d.at) } else { Harm::Lost(d.at) };
+                // Without a failover, nothing discards the writes of a replica that comes back.
+                let may_stay = outcome.lost == Lost::Recent && outcome.writes == Writes::Continue;
+                let loses = if may_stay { "can lose" } else { "loses" };
+                let may_have_backup = outcome.lost == Lost::All && !d.backup_kind().stated();
+                let backup = if may_have_backup { ", unless it has a backup" } else { "" };
                 (
-                    phrase!("{} loses {}{unless}", d.id, outcome.loss_in_words(&d)),
+                    phrase!("{} {loses} {}{unless}{backup}", d.id, outcome.loss_in_words(&d)),
                     (*d.stated().system_of_record() != Some(false)).then_some(harm),
                 )
             }

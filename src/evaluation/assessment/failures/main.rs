@@ -1,9 +1,9 @@
 //! The failures that a reviewer asks about: stores, providers, sites, harmed data and the first loss of a quorum.
 
 use super::cases::{self, Case, Kind};
-use super::{Row, judged, merged, peak};
+use super::{Assumption, Row, judged, merged, peak};
 use crate::evaluation::numbers::prelude::*;
-use crate::evaluation::numbers::served::Model;
+use crate::evaluation::numbers::served::{self, Model};
 use crate::order::Order;
 
 /// The most cases that are calculated; each takes a walk through the whole system.
@@ -88,6 +88,24 @@ fn is_informative(w: &System<'_>, row: &Row, case: &Case) -> bool {
     }
 }
 
+/// The parts that requests need and that stop with a region. In a system of one region, that goes without saying.
+fn stopped_parts(w: &System<'_>, case: &Case, row: &Row) -> Option<Phrase> {
+    if w.stated().region().len() < 2 {
+        return None;
+    }
+    let (model, state) = (Model::of(w), served::state(w, &case.world));
+    let mut names = indexmap::IndexSet::new();
+    for (part, at) in model.in_order() {
+        let is_unplaced = at.kind == "service" && w.service(at.name()).is_some_and(|s| !s.placement().stated());
+        let is_assumed = is_unplaced || row.assumed.contains(&Assumption::FirstRegion(at));
+        if model.is_needed[part] && state.conditions[part].stop.is_some() && !is_assumed {
+            names.extend(at.id);
+        }
+    }
+    let stop = crate::text::agree(names.len(), "stops", "stop");
+    (!names.is_empty()).then(|| phrase!("{} {stop}", Phrase::listed(names, 4)))
+}
+
 /// The rows in the order of their cause: machines, dependencies, places, and last those that are no goal.
 pub(crate) fn main_rows(w: &System<'_>) -> Vec<Row> {
     let all = cases::all(w);
@@ -103,7 +121,9 @@ pub(crate) fn main_rows(w: &System<'_>) -> Vec<Row> {
         if is_informative(w, &row, case) {
             row.effect.is_tolerated = !is_no_goal(case);
             // When all fails, one cause among many would mislead.
-            row.effect.because.take_if(|_| case.kind == Kind::Region && !row.serves_some);
+            if case.kind == Kind::Region && !row.serves_some {
+                row.effect.because = stopped_parts(w, case, &row);
+            }
             rows.push((row, case));
         }
     }

@@ -95,7 +95,7 @@ fn row(w: &System<'_>, world: &World, result: &Served, is_tolerated: bool) -> Ro
     }
     let mut waits_for = seen.waits_for;
     for own in &assumed {
-        if matches!(own, Assumption::FirstRegion(_) | Assumption::InLostZone(_)) {
+        if matches!(own, Assumption::FirstRegion(_) | Assumption::InLostZone(_) | Assumption::NoWaitForRetry(_)) {
             waits_for.push(own.field());
         }
     }

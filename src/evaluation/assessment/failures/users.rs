@@ -121,9 +121,11 @@ pub(super) fn seen(w: &System<'_>, world: &World, result: &Served) -> Seen {
     }
     own.because = own.because.or_else(|| misses(w, result));
     let worst = result.requests.iter().min_by(|a, b| a.least_good.total_cmp(&b.least_good));
-    let good = worst
-        .filter(|_| own.is_harmful || is_known && is_placed)
-        .map(|worst| [worst.least_good, if own.is_partial { 1.0 } else { worst.good }]);
+    let good = worst.filter(|_| own.is_harmful || is_known && is_placed).map(|worst| {
+        // While a hang lasts, the queue for the threads can grow until no request is served in time.
+        let may_all_fail = !world.slow.is_empty() && all_wait_after(w, worst, &result.deciding()).is_some();
+        [if may_all_fail { 0.0 } else { worst.least_good }, if own.is_partial { 1.0 } else { worst.good }]
+    });
     Seen { text: parts.joined("; "), good, ..own }
 }
 
@@ -185,15 +187,23 @@ fn is_queue(own: &Requests, limit: &Limit) -> bool {
 }
 
 /// The time after which all requests of a workload wait for a thread, ms.
-fn all_wait_after(own: &Requests, limits: &[&Limit]) -> Option<f64> {
-    let full = limits.iter().filter(|limit| own.least_good < 0.5 || is_queue(own, limit));
-    full.filter_map(|limit| limit.exhausted_after()).reduce(f64::min)
+fn all_wait_after(w: &System<'_>, own: &Requests, limits: &[&Limit]) -> Option<f64> {
+    let mut times = Vec::new();
+    for limit in limits {
+        let is_of_threads = limit.edge.is_none() && limit.gate().is_some_and(|gate| gate.kind == "limit");
+        let holds_up_all = own.least_good < 0.5 || is_queue(own, limit) || is_of_threads && limit.has_bystanders();
+        if holds_up_all && !limit.rejects(w) {
+            times.extend(limit.exhausted_after());
+        }
+    }
+    times.into_iter().reduce(f64::min)
 }
 
 /// The subject and the verb for one workload.
 fn of_workload(w: &System<'_>, result: &Served, own: &Requests, limits: &[&Limit]) -> (Phrase, Phrase) {
     let (least, most) = (1.0 - own.good, 1.0 - own.least_good);
-    if let Some(ms) = all_wait_after(own, limits) {
+    let least = if least < NOTICEABLE && most - least > 0.01 { 0.0 } else { least };
+    if let Some(ms) = all_wait_after(w, own, limits) {
         return (phrase!("at the peak, all requests"), phrase!("wait for a thread after {}", show_ms(ms)));
     }
     if limits.iter().any(|limit| is_queue(own, limit) && !limit.is_chance) {
@@ -246,7 +256,7 @@ fn later(w: &System<'_>, world: &World, result: &Served) -> impl Iterator<Item =
             .then(|| phrase!("after {}, a breaker fails calls to {to} at once", roughly(ms)))
     });
     let are_some_served = result.requests.iter().any(|own| own.good > NOTICEABLE && own.good < 1.0 - NOTICEABLE);
-    let are_all_waiting = result.requests.iter().all(|own| all_wait_after(own, &result.deciding()).is_some());
+    let are_all_waiting = result.requests.iter().all(|own| all_wait_after(w, own, &result.deciding()).is_some());
     let expiry = w.caches().filter(|_| are_some_served && !are_all_waiting).find_map(|cache| {
         let backing = cache.backing()?;
         let within = match cache.stated().ttl() {

@@ -10,6 +10,8 @@ pub(crate) struct Comparison {
     pub head: Vec<String>,
     /// The chosen quorums come first.
     pub rows: Vec<Vec<String>>,
+    /// Whether those are only the defaults of its product.
+    pub is_default: bool,
 }
 
 /// The replicas that a read or a write waits for.
@@ -82,7 +84,10 @@ fn comparison(d: &DatasetView<'_>) -> Option<Comparison> {
     if *r.stated().sloppy_quorum() == Some(true) {
         rows[0][1] += ", but not while fallback nodes stand in";
     }
-    Some(Comparison { at: d.at, head, rows })
+    let is_written = |field: &str| d.system().written().has(&format!("{}.replication.{field}", d.at));
+    let is_of_dataset = (Some(writes), Some(reads)) == (r.w().value, r.r().value);
+    let is_default = is_of_dataset && !["r", "w", "quorum"].into_iter().any(is_written);
+    Some(Comparison { at: d.at, head, rows, is_default })
 }
 
 impl Quorum {

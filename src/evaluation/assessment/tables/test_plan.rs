@@ -121,11 +121,11 @@ fn of_finding(w: &System<'_>, finding: &Finding) -> Option<Test> {
             "retries above 10% of the calls",
         ),
         (Some((from, to)), _) if topic == Topic::LongWait => {
-            let is_rare = call
-                .as_ref()
-                .is_some_and(|call| call.stated().per_request().is_some_and(|share| share < 1.0) || call.is_optional());
-            let passes = if is_rare {
+            let share = call.as_ref().and_then(|call| *call.stated().per_request());
+            let passes = if share.is_some_and(|share| share < 1.0) {
                 "requests that do not call it keep their objectives"
+            } else if call.as_ref().is_some_and(CallView::is_optional) {
+                "requests succeed without it"
             } else {
                 "its callers give up in time, and recover when it returns"
             };

@@ -1,8 +1,8 @@
 //! The edits that are worth a try: of steps, of tables, and of the settings of stores and queues.
 
-use dsbench_flows::{Design, Source};
 use dsbench_flows::design::{Delivery, Ordering};
 use dsbench_flows::rewrites::{Cost, rewrites};
+use dsbench_flows::{Design, Source};
 
 use super::Repair;
 use crate::collect::CollectVec;

@@ -57,7 +57,8 @@ impl Factors<'_> {
     pub fn weakest(&self) -> Option<Phrase> {
         let part = self.parts.iter().max_by(|a, b| a.cost().total_cmp(&b.cost()))?;
         let has_namesake = self.parts.iter().filter(|other| other.name == part.name).count() > 1;
-        let name = if has_namesake { phrase!("{} {}", part.kind, Named(part.name)) } else { Phrase::of(Named(part.name)) };
+        let name =
+            if has_namesake { phrase!("{} {}", part.kind, Named(part.name)) } else { Phrase::of(Named(part.name)) };
         let up = show_availability(part.up.up(), part.up.down());
         let by = needed_by(part.share);
         Some(match self.parts.len() {

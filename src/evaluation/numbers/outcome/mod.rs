@@ -177,6 +177,7 @@ impl Outcome {
             }
             (Writes::Continue, _) => phrase!("continue"),
             (Writes::AfterFailover, _) => match self.longest_pause(d) {
+                Some(ms) if often_takes_less(d) => phrase!("resume within {}", show_ms(ms)),
                 Some(ms) => phrase!("resume after about {}", show_ms(ms)),
                 None => phrase!("resume after a failover, whose detection time is not stated"),
             },
@@ -185,6 +186,11 @@ impl Outcome {
             (Writes::Unknown | Writes::Uncovered(_), _) => phrase!("may stop"),
         }
     }
+}
+
+/// Whether its longest failover includes a delay that its product has only at times.
+fn often_takes_less(d: &DatasetView<'_>) -> bool {
+    d.replication().fact(|fact| fact.failover_later).is_some()
 }
 
 /// Whether only a person replaces the leader of a dataset.
@@ -202,6 +208,7 @@ pub(crate) fn can_take_longer(d: &DatasetView<'_>) -> bool {
 pub(crate) fn pause_in_words(d: &DatasetView<'_>, longest_ms: f64) -> String {
     let time = Outcome::of(d, &Event::Machines(1)).shown_pause(d);
     let bound = match time.filter(Takeover::is_range) {
+        None if time.is_none() && often_takes_less(d) => "up to",
         None => "about",
         Some(_) if can_take_longer(d) => "typically up to",
         Some(_) => "up to",

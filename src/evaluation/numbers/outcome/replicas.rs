@@ -15,7 +15,14 @@ pub(super) struct Count<'a, 'o> {
 
 impl Count<'_, '_> {
     pub fn machines(&mut self, lost: u64) -> Option<Writes> {
-        let all = if self.scheme == Scheme::None { 1 } else { self.out.inputs.require(self.r.n())? };
+        // Without a product, the number of voters may still be what the author means by the size of the group.
+        let is_single = *self.r.stated().n() == Some(1)
+            && self.r.stated().voters().is_none()
+            && self.d.stated().product().is_some();
+        if is_single {
+            self.out.inputs.note(self.d.at.field("replication.n"), Origin::Stated, Shown::Number(1.0));
+        }
+        let all = if is_single || self.scheme == Scheme::None { 1 } else { self.out.inputs.require(self.r.n())? };
         if all <= lost {
             self.lose_all(false);
             return Some(self.no_replica("replication.n"));

@@ -60,6 +60,12 @@ impl Limit {
         }
     }
 
+    /// Whether only the retries that another limit causes overload its part. `load` is that of first attempts.
+    fn fits_without_retries(&self, load: f64) -> bool {
+        let Cause::Capacity { per_s, utilisation, has_retries: true, .. } = self.cause else { return false };
+        utilisation * load <= per_s
+    }
+
     /// Whether the waits or the retries that another limit causes can bring it about.
     fn can_follow(&self) -> bool {
         matches!(self.lacks(), Lacking::Concurrency | Lacking::Time)
@@ -98,13 +104,15 @@ impl Served {
             }
         }
         all.retain(|limit| !self.is_moot(w, limit));
-        if all.iter().filter(|limit| limit.lacks() == Lacking::Throughput).count() > 1 {
+        all.order_by(|a, b| a.lacks().cmp(&b.lacks()).then(b.lost.total_cmp(&a.lost)));
+        if self.limits.len() > 1 && all.iter().any(|limit| matches!(limit.cause, Cause::Capacity { .. })) {
             let wanted = demand(w, world);
             for limit in &mut all {
                 limit.face(wanted.parts[limit.part].admitted);
             }
+            let rank = |limit: &Limit| (limit.fits_without_retries(wanted.parts[limit.part].admitted), limit.lacks());
+            all.order_by(|a, b| rank(a).cmp(&rank(b)).then(b.lost.total_cmp(&a.lost)));
         }
-        all.order_by(|a, b| a.lacks().cmp(&b.lacks()).then(b.lost.total_cmp(&a.lost)));
         all
     }
 

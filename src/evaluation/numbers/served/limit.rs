@@ -101,6 +101,11 @@ impl Limit {
         matches!(self.cause, Cause::Capacity { .. } | Cause::Gate { .. } | Cause::Ceiling { .. })
     }
 
+    /// Whether its part can just process its load, so that chance decides how long its queue gets.
+    pub(super) fn is_saturation(&self) -> bool {
+        matches!(self.cause, Cause::Capacity { .. }) && self.lost <= 0.0
+    }
+
     /// Whether a rate alone exceeds it, however long the requests take.
     pub(super) fn is_of_rate(&self) -> bool {
         self.is_of_load() && !matches!(self.cause, Cause::Gate { gate, .. } if gate.counts_time())
@@ -135,6 +140,16 @@ impl Limit {
                 Some(significant(1000.0 * passage.supply / (per_s * stall.share)))
             }
             _ => None,
+        }
+    }
+
+    /// Whether the brief says that a request which finds it full fails at once.
+    pub fn rejects(&self, w: &System<'_>) -> bool {
+        let Cause::Gate { gate, .. } = self.cause else { return false };
+        match gate.at.kind {
+            "limiter" => true,
+            "limit" => w.limit(gate.at.name()).is_some_and(|limit| *limit.stated().waits() == Some(false)),
+            _ => false,
         }
     }
 
@@ -195,8 +210,14 @@ impl Limit {
                 } else {
                     Phrase::new()
                 };
-                let sheds = if utilisation <= 1.0 { ", above its threshold for shedding" } else { &rates };
-                phrase!("{id} runs at {} of its capacity{sheds}", whole_percent(utilisation))
+                let detail = if self.is_saturation() {
+                    ", where its queue can grow without bound"
+                } else if utilisation <= 1.0 {
+                    ", above its threshold for shedding"
+                } else {
+                    &rates
+                };
+                phrase!("{id} runs at {} of its capacity{detail}", whole_percent(utilisation))
             }
             Cause::Gate { gate, passage, per_s: rate, ms, stall, .. } => {
                 let Passage { need, supply, .. } = passage;

@@ -78,6 +78,15 @@ impl Reply {
         }
     }
 
+    /// The same responses with all their time in the stall, if every one has it. A caller that makes the call for only
+    /// some requests then does not spread that time over the others.
+    pub fn stalled_throughout(self) -> Self {
+        if self.stall.share < 1.0 {
+            return self;
+        }
+        Self { ms: 0.0, spread: 0.0, stall: Stall { ms: self.stall.ms + self.ms, ..self.stall }, ..self }
+    }
+
     /// Adds a stall. Of two that differ much in length, the shorter one becomes a part of the mean time.
     pub fn add_stall(&mut self, new: Stall, in_turn: bool) {
         if new.share <= 0.0 || new.ms <= 0.0 {

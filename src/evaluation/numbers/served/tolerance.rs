@@ -269,6 +269,18 @@ impl Trial<'_> {
         for (_, field) in result.doubts.iter().filter(|(part, _)| model.is_needed[*part]) {
             self.out.trace.wait_for(*field);
         }
+        // A lost machine does not refuse calls, so only their timeout ends the wait for an optional part.
+        for failing in &result.failing_calls {
+            let edge = w.network().edges[failing.edge];
+            if let Some(call) = edge.call.and_then(|number| w.call_at(number))
+                && model.is_needed[edge.from]
+                && call.is_awaited()
+                && result.state.conditions[edge.to].is_silent
+                && call.timeout().absent()
+            {
+                self.out.trace.wait_for(call.at.field("timeout"));
+            }
+        }
     }
 
     /// Notes the inputs of the services that requests wait for, and the time for which lost instances still get requests.

@@ -234,6 +234,17 @@ impl<'a> Cases<'a> {
         if callers.iter().all(|from| network.parts[*from].kind == "queue") { callers } else { Vec::new() }
     }
 
+    /// The load that a part gets at today's peak. It is below the `sized` one where a consumer in front of it cannot
+    /// keep up with the mean yet.
+    pub fn sent_today(&self, part: usize, sized: f64) -> f64 {
+        let peak = self.all.iter().find(|case| case.kind == Kind::Peak);
+        let callers = self.incoming[part].iter().map(|edge| self.w.network().edges[*edge].from);
+        let mut inboxes = callers.flat_map(|from| self.inboxes(from));
+        let is_behind = peak.is_some_and(|peak| inboxes.any(|queue| self.holds_back(peak, queue)));
+        let load = self.w.service_at(part).filter(|_| is_behind).and_then(|s| s.admitted());
+        load.map_or(sized, |load| load.peak.min(sized))
+    }
+
     /// Whether a queue gets more messages in a case than its consumers take.
     pub fn holds_back(&self, case: &Case, queue: usize) -> bool {
         self.w

@@ -5,6 +5,7 @@ use super::cases::Cases;
 use super::measure::{Measure, YEAR_MS, number, time_left, to_digits};
 use super::row::{Resource, Row, Verdict, Weight};
 use crate::model::system::FieldRef;
+use crate::model::system::System;
 use crate::text::number::whole_percent;
 use crate::text::{Phrase, phrase};
 
@@ -60,12 +61,12 @@ fn of_resources(cases: &Cases<'_>, rows: &[Row]) -> Option<Phrase> {
     let text = match (by_load, least(|row| row.full_in.or(row.may_fill_in))) {
         (None, by_date) => disk(by_date?),
         (Some((times, row)), Some(by_date)) if times >= 1.0 => match time_to_grow(times, growth) {
-            Some(ms) if by_date.0 >= ms => at_load(row, times, growth),
+            Some(ms) if by_date.0 >= ms => at_load(cases.w, row, times, growth),
             Some(_) if by_date.1.full_in.is_some() => disk(by_date),
             None if by_date.1.is_risk => disk(by_date),
-            _ => phrase!("{}; {}", at_load(row, times, growth), disk(by_date)),
+            _ => phrase!("{}; {}", at_load(cases.w, row, times, growth), disk(by_date)),
         },
-        (Some((times, row)), _) => at_load(row, times, growth),
+        (Some((times, row)), _) => at_load(cases.w, row, times, growth),
     };
     let is_open = |row: &Row| {
         row.has.is_none() && matches!(row.resource, Resource::Requests | Resource::RateLimit | Resource::Connections)
@@ -86,7 +87,7 @@ fn suspect_inputs(row: &Row) -> Option<Phrase> {
     Some(phrase!(" With so large a gap, an input is probably wrong: check {}.", Phrase::listed(fields, 4)))
 }
 
-fn at_load(row: &Row, times: f64, growth: Option<f64>) -> Phrase {
+fn at_load(w: &System<'_>, row: &Row, times: f64, growth: Option<f64>) -> Phrase {
     if row.resource == Resource::Connections && times < 1.0 {
         let [_, need, has] = row.cells();
         return phrase!("{} first: its callers can open {need}, and it accepts {has}", shortage(row));
@@ -97,7 +98,8 @@ fn at_load(row: &Row, times: f64, growth: Option<f64>) -> Phrase {
     let date = time_to_grow(times, growth).zip(growth).map_or_else(String::new, |(ms, growth)| {
         format!(": in {} at a growth of {} a year", time_left(ms), whole_percent(growth))
     });
-    let sooner = if row.doubt.is_some() && times >= 1.0 { " or sooner" } else { "" };
+    let is_untimed = row.resource == Resource::Threads && w.calls_from(row.at.name()).any(|c| c.holds_thread_untimed());
+    let sooner = if (row.doubt.is_some() || is_untimed) && times >= 1.0 { " or sooner" } else { "" };
     phrase!("{} first, {} today's {load}{sooner}{case}{fleet}{date}", shortage(row), multiple(times))
 }
 

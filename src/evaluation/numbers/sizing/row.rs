@@ -360,6 +360,9 @@ impl Row {
             "objective" => "budget ",
             _ => "",
         };
+        // Pools open their connections on demand.
+        let is_ceiling = self.resource == Resource::Connections && !usual.is_empty();
+        let usual = if is_ceiling { format!("up to {usual}") } else { usual };
         [usual, need, format!("{target}{has}")]
     }
 

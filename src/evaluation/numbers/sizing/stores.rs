@@ -82,7 +82,8 @@ impl Store<'_> {
 
     fn whole(&self, has_no_node: bool) -> Option<Row> {
         let (cases, part, field) = (self.cases, self.part, self.d.at.field("capacity"));
-        let worst = cases.worst(|case| case.left(part).map(|_| case.demand.parts[part].admitted))?;
+        let mut worst = cases.worst(|case| case.left(part).map(|_| case.demand.parts[part].admitted))?;
+        worst.usual = worst.usual.map(|usual| cases.sent_today(part, usual));
         let stated = [
             self.d.stated().capacity().map(|most| (most.get(), field)),
             self.by_use(worst.usual).filter(|_| has_no_node),

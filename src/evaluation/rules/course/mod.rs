@@ -155,7 +155,8 @@ impl Course {
             (0..=timeline.phases.len()).map(|end| timeline.state(&timeline.within(..end))).unzip();
         // Most phases of a move leave the system as it is.
         let is_new = |place: &usize| *place == 0 || states[*place] != states[*place - 1];
-        let method = Method::new(None, simulates).among((0..states.len()).filter(is_new).count());
+        // The target has the other half of the budget.
+        let method = Method::new(None, simulates).among(2 * (0..states.len()).filter(is_new).count());
         let judge = |place: usize| is_new(&place).then(|| problems(&Judged::new(&states[place], method)));
         let mut found: Vec<Vec<FindingSummary>> = Vec::new();
         for own in crate::parallel::map(states.len(), crate::parallel::PAIR, judge) {

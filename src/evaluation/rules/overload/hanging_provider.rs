@@ -7,7 +7,7 @@ use crate::evaluation::rules::prelude::*;
 rule!(
     "OVL-25" "provider-takes-all-threads" Warn Justified Outage, "a dependency that hangs takes all threads of its caller",
     topic LongWait,
-    headline "if {callee} hangs, all requests wait for a thread"; looks_back
+    headline "if {callee} hangs, requests find no free thread"; looks_back
 );
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
@@ -55,9 +55,11 @@ fn report(rule: &'static Rule, w: &System<'_>, c: &CallView<'_>, limit: &Limit, 
         return;
     }
     out.report(rule, &[&c.at], harm.trace, |finding| {
-        let is_direct = c.caller().is_some_and(|caller| caller.at == harm.at);
+        // Otherwise a number of calls would be taken for all that the callee gets.
+        let is_direct = w.calls_to(callee.id).all(|call| call.caller().is_some_and(|caller| caller.at == harm.at));
         let arithmetic = limit.text_for(w, if is_direct { None } else { Some(callee.at.name()) });
-        let text = phrase!("{arithmetic}, so at the peak all its requests wait after {}", show_ms(after));
+        let effect = if limit.rejects(w) { "it rejects requests" } else { "all its requests wait" };
+        let text = phrase!("{arithmetic}, so at the peak {effect} after {}", show_ms(after));
         let mut finding =
             finding.says(text).fields(["timeout"]).because(harm.field).condition("calls wait for a free connection");
         if let Some(shorter) = by_threads(w, c).filter(|shorter| shorter.get() < timeout.get()) {

@@ -18,6 +18,9 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             Outcome::Near(collapse) => {
                 Some((Grade::Warning, "is within 10% of the load at which it does not recover", tried, collapse))
             }
+            Outcome::Unconfirmed(collapse) => {
+                Some((Grade::Warning, "may not recover (a short run near the peak did not)", tried, collapse))
+            }
             _ => None,
         });
     }

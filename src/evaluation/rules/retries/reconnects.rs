@@ -1,5 +1,6 @@
 //! RTY-11: many clients reconnect at the same time.
 
+use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
 use crate::evaluation::numbers::sizing::{Row, sizing};
@@ -25,9 +26,9 @@ struct Behind<'a> {
     row: &'a Row,
 }
 
-fn tightest_behind<'a>(w: &'a System<'_>, callee: &ServiceView<'_>) -> Option<Behind<'a>> {
+fn tightest_behind<'a>(w: &'a System<'_>, callee: &ServiceView<'_>, peak: &served::Demand) -> Option<Behind<'a>> {
     let network = w.network();
-    let (first, peak) = (network.part(&callee.at)?, served::demand(w, &served::World::default()));
+    let first = network.part(&callee.at)?;
     let mut calls = vec![0.0; network.parts.len()];
     calls[first] = 1.0;
     for number in network.order.iter().flat_map(|from| network.leaving(*from)) {
@@ -80,6 +81,7 @@ fn report_behind(
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let guards = guards(w);
+    let demand = LazyCell::new(|| served::demand(w, &served::World::default()));
     // The senders of messages connect to their broker, and not to its consumers.
     for c in w.calls().filter(|c| c.broker().is_none()) {
         let Some(callee) = c.callee() else { continue };
@@ -100,8 +102,10 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let Some((peak, _)) = callee.take_utilisation(&mut load) else { continue };
         let (Some(spread), clients) = (t.num(c.reconnect_spread()), clients as f64) else { continue };
         let spare = capacity * (1.0 - peak);
-        if let Some(behind) = tightest_behind(w, &callee).filter(|behind| behind.spare < spare)
-            && (c.stated().herd_causes().is_some() || c.stated().reconnect_spread().is_some())
+        let described = c.stated().herd_causes().is_some() || c.stated().reconnect_spread().is_some();
+        if described
+            && let Some(behind) = tightest_behind(w, &callee, &demand)
+            && behind.spare < spare
         {
             report_behind(rule, &c, (clients, spread), &behind, t, out);
             continue;
@@ -113,7 +117,6 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         // This rate of reconnects can be too high even for an idle service.
         let at_once = clients / (spread / 1000.0).max(1.0);
         t.include(&load, at_once <= capacity);
-        let described = c.stated().herd_causes().is_some() || c.stated().reconnect_spread().is_some();
         let severity = if described && at_once > capacity { Severity::Error } else { Severity::Warn };
         out.report_at(severity, rule, &[&c.at], t, |finding| {
             let finding =

@@ -74,7 +74,7 @@ impl<'a> Simulated<'a> {
             Some(Outcome::Recovers(_, thanks_to)) => Self::Recovers(thanks_to.as_deref()),
             Some(Outcome::Near(_)) => Self::NearTheLimit,
             Some(Outcome::Fails(other)) if other.is_passing => Self::NearTheLimit,
-            Some(Outcome::NotChecked(_)) if is_protected(w, s) => Self::Unclear,
+            Some(Outcome::NotChecked(_) | Outcome::Unconfirmed(_)) if is_protected(w, s) => Self::Unclear,
             None if (found.is_too_large || found.is_pending) && is_protected(w, s) => Self::Unclear,
             _ => Self::Unknown,
         }

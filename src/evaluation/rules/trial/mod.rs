@@ -22,7 +22,7 @@ use variant::{Method, try_change};
 
 use crate::collect::CollectVec;
 
-/// The events of the runs for one fix of each problem.
+/// The runs for one fix of each problem stay below so many events.
 const SIMULATED_EVENTS: u64 = 2_000_000;
 
 /// Limits the findings whose fixes are tried for a report, because each trial checks the whole brief.
@@ -98,8 +98,10 @@ impl<'a> Trial<'a> {
             return Simulates::Never;
         };
         let most = self.simulated.get_or_init(|| {
-            let events = evidence(&System::new(self.brief).simulating(Simulates::WithoutReasons)).events;
-            (SIMULATED_EVENTS / events.max(1)).clamp(1, 10) as usize
+            let system = System::new(self.brief).simulating(Simulates::WithoutReasons);
+            let found = evidence(&system);
+            // Only a run can show that a fix ends a collapse, so that one may exceed the bound.
+            (SIMULATED_EVENTS / (found.events + 1)).clamp(u64::from(found.has_failed_run()), 10) as usize
         });
         if place < *most { Simulates::WithoutReasons } else { Simulates::Never }
     }
@@ -118,6 +120,11 @@ impl<'a> Trial<'a> {
     fn judge(&self, finding: &FindingSummary, edits: &[Edit], after: &FindingSummaries, is_pending: bool) -> Outcome {
         let mut after = Cow::Borrowed(after);
         if is_pending {
+            let goes_on = |k: &FindingSummary| k.rule.topic.is_simulated() && k.at == finding.at;
+            let mut proven = after.open.iter().filter(|k| k.grade().is_proven() && k.rule != finding.rule);
+            if finding.rule.topic.is_simulated() && proven.any(goes_on) {
+                return Outcome::Remains;
+            }
             // Arithmetic alone would bring back the errors that the simulation has refuted.
             after.to_mut().open.retain(|k| !k.rule.topic.is_simulated() || k.id() == finding.id());
         }

@@ -34,6 +34,8 @@ pub(crate) enum Outcome {
     Fails(Collapse),
     /// It fails in some runs, or at a tenth more load.
     Near(Collapse),
+    /// A run at up to a tenth more load fails, and the bound leaves no room to confirm that.
+    Unconfirmed(Collapse),
     /// It depends on these answers.
     Open(Vec<FieldRef>),
     /// For this reason.
@@ -88,6 +90,11 @@ impl Collapse {
 }
 
 impl Evidence {
+    pub fn has_failed_run(&self) -> bool {
+        let mut all = self.at_peak.iter().chain(self.faults.iter().map(|tried| &tried.outcome));
+        all.any(|outcome| matches!(outcome, Outcome::Fails(_) | Outcome::Near(_) | Outcome::Unconfirmed(_)))
+    }
+
     /// The first fault without recovery.
     pub fn collapse(&self) -> Option<(&Fault, &Collapse)> {
         self.collapses().next()

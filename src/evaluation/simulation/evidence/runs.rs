@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, Mutex, PoisonError};
 
-use dsbench_simulation::Log;
+use dsbench_simulation::{Ended, Log, run_or_cut};
 
 use super::plan::Planned;
 use super::{Collapse, Outcome};
@@ -12,7 +12,7 @@ use crate::evaluation::simulation::cause::{Culprit, cause};
 use crate::evaluation::simulation::experiment::{Experiment, MARGIN, Size, struck};
 use crate::evaluation::simulation::fault::Fault;
 use crate::evaluation::simulation::measured::recovery_ms;
-use crate::evaluation::simulation::options::{Control, Options};
+use crate::evaluation::simulation::options::Options;
 use crate::evaluation::simulation::protections::protections;
 use crate::evaluation::simulation::risk::worst_utilisation;
 use crate::evaluation::simulation::timeline::Timeline;
@@ -72,20 +72,19 @@ impl Subject {
         let fits = |known: &&Cached| {
             let is_same =
                 known.plan == *plan && known.subject.design == self.design && known.subject.harsh == self.harsh;
-            // A larger share of the budget may suffice for a fault that was beyond the bound.
-            let is_settled = known.result.0.is_some() || known.sharing <= w.sharing;
-            is_same && is_settled && (known.has_reasons || !needs_reasons)
+            // With the result of another share of the budget, a verdict would depend on which thread came first.
+            is_same && known.sharing == w.sharing && (known.has_reasons || !needs_reasons)
         };
         let known = cache().iter().rfind(fits).map(|known| known.result.clone());
         if known.is_some() || w.simulates == Simulates::IfCached {
             return known;
         }
-        let mut runner = Runner { w, fault: &plan.fault, events: 0 };
-        let mut outcome = runner.outcome(self, plan);
+        let mut runner = Runner::new(w, &plan.fault);
+        let mut outcome = runner.outcome(self, plan).or_else(|| runner.unconfirmed.take().map(Outcome::Unconfirmed));
         let (events, mut has_reasons) = (runner.events, true);
         if let Some(Outcome::Recovers(_, thanks_to)) = &mut outcome {
             *thanks_to =
-                needs_reasons.then(|| Runner { events: 0, ..runner }.decisive_protection(&self.design, plan)).flatten();
+                needs_reasons.then(|| Runner::new(w, &plan.fault).decisive_protection(&self.design, plan)).flatten();
             has_reasons = needs_reasons;
         }
         let subject = Self { design: Arc::clone(&self.design), harsh: self.harsh.clone() };
@@ -112,6 +111,8 @@ struct Runner<'a> {
     fault: &'a Fault,
     /// The events so far.
     events: u64,
+    /// A run that did not recover, where the bound left no room to confirm it.
+    unconfirmed: Option<Collapse>,
 }
 
 struct Run {
@@ -121,7 +122,11 @@ struct Run {
     recovers: bool,
 }
 
-impl Runner<'_> {
+impl<'a> Runner<'a> {
+    fn new(w: &'a System<'a>, fault: &'a Fault) -> Self {
+        Self { w, fault, events: 0, unconfirmed: None }
+    }
+
     /// One run at a multiple of the peak load; None beyond the bound.
     fn run(&mut self, design: &Design, load: f64, size: Size, seed: u64) -> Option<Run> {
         // Queues reach their usual length within a few seconds.
@@ -134,11 +139,17 @@ impl Runner<'_> {
             return None;
         }
         experiment.plan.max_events = most;
-        let log = experiment.run(seed, &Control::NONE).ok();
-        self.events += log.as_ref().map_or(most, |log| log.events);
-        let log = log?;
-        let recovers = experiment.recovers(&log) && experiment.design.overloaded().is_none();
-        Some(Run { experiment, log, fault, recovers })
+        match run_or_cut(&experiment.design.model, &experiment.plan, seed) {
+            Ok(Ended::Complete(log)) => {
+                self.events += log.events;
+                let recovers = experiment.recovers(&log) && experiment.design.overloaded().is_none();
+                return Some(Run { experiment, log, fault, recovers });
+            }
+            Ok(Ended::Cut(log)) => self.note_failure(&Run { experiment, log, fault, recovers: false }),
+            Err(_) => {}
+        }
+        self.events += most;
+        None
     }
 
     fn small(&mut self, design: &Design, load: f64) -> Option<Run> {
@@ -158,10 +169,10 @@ impl Runner<'_> {
                 if present.recovers {
                     let above = above.or_else(|| self.small(design, MARGIN))?;
                     if above.recovers { recovered(&present) } else { self.near(design, &above) }
-                } else if self.small(design, 1.0 / MARGIN)?.recovers {
-                    self.near(design, &present)
                 } else {
-                    Outcome::Fails(present.collapse())
+                    self.note_failure(&present);
+                    let below = self.small(design, 1.0 / MARGIN)?;
+                    if below.recovers { self.near(design, &present) } else { Outcome::Fails(present.collapse()) }
                 }
             }
         };
@@ -174,6 +185,13 @@ impl Runner<'_> {
             return Some(Outcome::Open(open.map(|x| x.at).collect_vec()));
         }
         Some(outcome)
+    }
+
+    /// The phases of a change would differ by chance in such runs, so they keep none.
+    fn note_failure(&mut self, run: &Run) {
+        if self.w.sharing == 1 && self.unconfirmed.is_none() {
+            self.unconfirmed = Some(run.collapse());
+        }
     }
 
     /// Larger runs decide near the limit. `failed` is a small one that did not recover.
@@ -219,6 +237,6 @@ impl Run {
 
 /// One small run of a fault, and whether it recovers.
 pub(crate) fn rehearse(w: &System<'_>, fault: &Fault) -> Option<(Timeline, bool)> {
-    let run = Runner { w, fault, events: 0 }.small(&Design::new(w).ok()?, 1.0)?;
+    let run = Runner::new(w, fault).small(&Design::new(w).ok()?, 1.0)?;
     Some((run.timeline(), run.recovers))
 }

@@ -114,6 +114,12 @@ impl<'a> Deployment<'a> {
         if self.replication.placement.is_none() && self.replication.scheme == Some(Scheme::ExternalManaged) {
             return self.instances();
         }
+        // So does one of a cluster, as far as the first region has zones.
+        if self.replication.placement.is_none()
+            && self.replication.scheme.is_none_or(|own| own == Scheme::SingleLeaderSyncall)
+        {
+            return self.instances().min(self.brief.region.values().next().map_or(0, |region| region.zone.len()));
+        }
         self.home_zones().into_iter().collect::<IndexSet<_>>().len()
     }
 

@@ -1,10 +1,14 @@
 //! Corrects the limits of the last pass, in which each one hides those behind it.
 
-use super::Walk;
+use super::{Overload, Walk};
 use crate::evaluation::numbers::served::gate::Unit;
 use crate::evaluation::numbers::served::limit::{Cause, Limit};
+use crate::evaluation::numbers::served::{BY_CHANCE, Lacking};
 use crate::model::system::callees::EdgeKind;
 use crate::model::system::load::exceeds;
+
+/// From this utilisation on, a queue has no usual length.
+const SATURATED: f64 = 0.99;
 
 impl Walk<'_> {
     /// The pool of an edge that users need, if it is too small for calls which all end after `ms`.
@@ -52,6 +56,26 @@ impl Walk<'_> {
                     !is_symptom(limit) && (limit.part != cause.part || !matches!(limit.cause, Cause::Capacity { .. }))
                 });
                 limits.insert(0, *cause);
+            }
+        }
+    }
+
+    /// The queue of a full part takes the threads in front of it, or outlasts their timeouts, until its load seems to fit.
+    /// It is still the cause. Both lists are of the first pass.
+    pub(super) fn blame_full_parts(&mut self, first_attempts: &[f64], first_utilisation: &[Option<f64>]) {
+        let is_of_waits = |limit: &Limit| matches!(limit.lacks(), Lacking::Concurrency | Lacking::Time);
+        let has_waits = self.overload != Overload::Rejects
+            && self.out.limits.iter().any(|limit| limit.is_needed && limit.lost >= BY_CHANCE && is_of_waits(limit));
+        for (part, utilisation) in first_utilisation.iter().enumerate() {
+            let Some(utilisation) = *utilisation else { continue };
+            let is_overloaded = exceeds(utilisation, 1.0);
+            let is_full = is_overloaded || has_waits && utilisation >= SATURATED;
+            let is_noted = |limit: &Limit| limit.part == part && matches!(limit.cause, Cause::Capacity { .. });
+            if is_full && self.model.is_needed[part] && !self.out.limits.iter().any(is_noted) {
+                let lost = if is_overloaded { 1.0 - utilisation.recip() } else { 0.0 };
+                let per_s = first_attempts[part];
+                let cause = Cause::Capacity { per_s, utilisation, is_bounded: true, has_retries: false };
+                self.note(part, None, lost, false, cause);
             }
         }
     }

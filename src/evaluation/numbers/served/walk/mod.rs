@@ -92,8 +92,9 @@ pub(super) fn walk(model: &Model, state: State, load: f64, healthy: Option<&Serv
     let is_overloaded = out.limits.iter().any(|limit| matches!(limit.cause, Cause::Capacity { .. }));
     // The queue of an overloaded part fills the threads in front of it, which then keep that queue short.
     let has_threads = is_overloaded && model.parts.iter().flat_map(|part| &part.gates).any(Gate::counts_time);
-    if has_collapsed || has_threads {
-        let overload = if has_threads { Overload::Rejects } else { Overload::Queues };
+    let is_saturated = out.limits.iter().any(Limit::is_saturation);
+    if has_collapsed || has_threads || is_saturated {
+        let overload = if has_threads || is_saturated { Overload::Rejects } else { Overload::Queues };
         let mild = walk_once(model, &state, load, healthy, overload);
         for (own, mild) in out.requests.iter_mut().zip(mild.requests) {
             own.good = own.good.max(mild.good);
@@ -136,6 +137,7 @@ impl<'a> Walk<'a> {
     fn run(mut self) -> (Served, bool) {
         let (parts, mut causes) = (self.model.parts.len(), None);
         let mut first_attempts = None;
+        let mut first_utilisation = None;
         for _ in 0..MOST_PASSES {
             self.out = Served {
                 admitted: vec![0.0; parts],
@@ -145,6 +147,7 @@ impl<'a> Walk<'a> {
             };
             self.send_load();
             first_attempts.get_or_insert_with(|| self.out.admitted.clone());
+            first_utilisation.get_or_insert_with(|| self.out.utilisation.clone());
             causes.get_or_insert_with(|| self.out.limits.iter().copied().filter(Limit::is_of_rate).collect_vec());
             if !self.return_responses() {
                 break;
@@ -157,6 +160,7 @@ impl<'a> Walk<'a> {
         self.blame_callees(&causes);
         self.drop_symptoms(causes);
         let first_attempts = first_attempts.unwrap_or_default();
+        self.blame_full_parts(&first_attempts, &first_utilisation.unwrap_or_default());
         self.mark_retries(&first_attempts);
         self.deepen_stalls(&first_attempts);
         self.rewind_stalls(&first_attempts);
@@ -245,7 +249,8 @@ impl<'a> Walk<'a> {
         }
         self.process(i, offered * share, offered * (1.0 - share));
         self.store(i, rates.operations[i]);
-        if before.stall.share == 0.0 && share > 0.0 && wanted > offered * share {
+        let has_queue = self.overload != Overload::Rejects;
+        if has_queue && before.stall.share == 0.0 && share > 0.0 && wanted > offered * share {
             self.blame_capacity(i, wanted, offered * share);
         }
     }

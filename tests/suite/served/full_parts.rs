@@ -1,0 +1,120 @@
+//! A part at or above its capacity is the cause, whatever its queue does to the threads and timeouts in front of it.
+
+use serde_json::Value;
+
+use super::{assert_says, finding, json, promise, row};
+
+const MACHINE: &str = "instance/service.orders";
+
+/// `each` is the capacity of one of the three instances of orders, which get 600/s.
+fn brief(each: u32, more: &str) -> String {
+    format!(
+        "schema = 6
+        workload.web = {{ entry_service = 'api', rate_peak = '600/s', deadline = '5s' }}
+        failure.f = {{ mode = 'node_loss', stance = 'tolerate_transparent' }}
+        service.api = {{ replicas = 3, service_time.mean = '5ms' }}
+        service.orders = {{ replicas = 3, service_time.mean = '5ms', instance_capacity = '{each}/s' }}
+        call.orders = {{ from = 'api', to = 'orders', timeout = '3s', attempts = 1 }}
+        {more}"
+    )
+}
+
+const THREADS: &str = "limit.t = { service = 'api', kind = 'threads', scope = 'instance', limit = 50 }";
+
+#[test]
+fn threads_that_hold_an_overload_back_do_not_hide_it() {
+    let limiter = "limiter.l = { on = 'api', kind = 'fixed_concurrency', scope = 'instance', limit = 50 }";
+    for limit in [THREADS, limiter, ""] {
+        let brief = brief(240, limit);
+        let row = row(&brief, MACHINE);
+        assert_eq!((&row["cause"]["part"], &row["cause"]["lacks"]), (&"service.orders".into(), &"throughput".into()));
+        assert_says(&row["because"], "orders runs at 125% of its capacity: it gets 600/s, and handles 480/s");
+        assert_eq!(row["good"][1], 0.8, "{limit}");
+        assert!(promise(&brief, "survives/failure.f").1.contains("125%"), "{limit}");
+    }
+}
+
+#[test]
+fn a_part_that_is_exactly_full_may_serve_every_request() {
+    for limit in [&THREADS.replace("50", "10"), ""] {
+        let row = row(&brief(300, limit), MACHINE);
+        assert_says(&row["because"], "orders runs at 100% of its capacity, where its queue can grow");
+        assert!(row["good"][0].as_f64() < Some(0.95) && row["good"][1].as_f64() > Some(0.999), "{row}");
+        assert_says(&row["users"], "0% to ");
+    }
+    assert_eq!(row(&brief(400, THREADS), MACHINE)["users"], "errors only until traffic moves");
+}
+
+#[test]
+fn threads_come_before_an_overload_that_only_their_retries_cause() {
+    let threads = "limit.t = { service = 'orders', kind = 'threads', scope = 'instance', limit = 6 }";
+    let brief = brief(360, threads).replace("'5ms', inst", "'20ms', inst");
+    let brief = brief.replace("attempts = 1", "attempts = 2, retry_on = ['timeout', 'unavailable']");
+    assert_eq!(row(&brief, MACHINE)["cause"]["lacks"], "concurrency");
+}
+
+#[test]
+fn a_hang_has_one_effect_in_its_risk_and_in_its_row() {
+    let hang = |waits: &str| {
+        let threads = THREADS.replace("50", &format!("40{waits}"));
+        let optional = "service.recs = {}\n\
+                        call.recs = { from = 'api', to = 'recs', critical = false, timeout = '200ms', attempts = 1 }";
+        let brief = brief(900, &format!("{threads}\n{optional}"));
+        (finding(&brief, "OVL-25/call.recs").unwrap().1, row(&brief, "hangs/service.recs")["users"].clone())
+    };
+    for waits in ["", ", waits = true"] {
+        let (risk, users) = hang(waits);
+        assert!(risk.contains("all its requests wait after 200ms"), "{risk}");
+        assert_says(&users, "all requests wait for a thread after 200ms");
+    }
+    let (risk, users) = hang(", waits = false");
+    assert!(risk.contains("it rejects requests after 200ms"), "{risk}");
+    assert_says(&users, "of the requests fail");
+}
+
+fn simulated(brief: &str, fault: &str) -> Value {
+    json(&["simulate", "--seeds", "1", "--fault", fault], brief)["scenarios"][0].clone()
+}
+
+/// The simulated share of good requests in the second half of a fault.
+fn served_during(scenario: &Value) -> f64 {
+    let line = &scenario["timeline"];
+    let [from, until] = [0, 1].map(|end| line["fault_ms"][end].as_f64().unwrap() / line["step_ms"].as_f64().unwrap());
+    let steps = f64::midpoint(from, until) as usize..until as usize - 1;
+    let sum = |name: &str| steps.clone().map(|step| line[name][step].as_f64().unwrap()).sum::<f64>();
+    sum("good") / sum("requests")
+}
+
+#[test]
+fn a_simulated_zone_takes_its_broker_and_its_cache_with_it() {
+    let base = "schema = 6
+        region.eu.zones = ['a', 'b', 'c']
+        workload.web = { entry_service = 'api', rate_peak = '100/s', deadline = '2s' }
+        service.api = { replicas = 2, placement = ['eu/b', 'eu/c'], capacity = '900/s', service_time.mean = '2ms' }\n";
+    let alone = "replication = { n = 1, scheme = 'none', placement = ['eu/a'] }";
+    let broker = format!(
+        "service.worker = {{ replicas = 2, placement = ['eu/b', 'eu/c'], capacity = '900/s' }}
+        dataset.jobs = {{ product = 'rabbitmq', {alone} }}
+        queue.jobs = {{ on = 'worker', kind = 'broker_queue' }}
+        call.send = {{ from = 'api', to = 'jobs', timeout = '1s', attempts = 1, per_request = 0.5 }}"
+    );
+    let cache = format!(
+        "dataset.db = {{ capacity = '900/s', service_time.mean = '2ms', {alone} }}
+        dataset.hot = {{ product = 'redis', {alone} }}
+        cache.hot = {{ on = 'api', store = 'db', hit_ratio = 0.9 }}
+        call.db = {{ from = 'api', to = 'db', timeout = '1s', attempts = 1 }}"
+    );
+    for (more, share) in [(broker, 0.5), (cache, 0.0)] {
+        let brief = format!("{base}{more}");
+        assert_eq!(row(&brief, "lost/zone.eu/a")["good"][1], share);
+        let served = served_during(&simulated(&brief, "zone:eu/a"));
+        assert!((served - share).abs() < 0.05, "{served}\n{more}");
+    }
+}
+
+#[test]
+fn a_pool_that_rejects_at_once_is_the_cause_of_a_simulation() {
+    let brief = brief(900, "").replace("attempts = 1", "attempts = 1, max_concurrency = 1, max_pending = 0");
+    let scenario = simulated(&brief, "capacity:orders");
+    assert!(scenario["fixes"].to_string().contains("call.orders.max_concurrency"), "{scenario}");
+}

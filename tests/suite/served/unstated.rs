@@ -1,0 +1,102 @@
+//! Results that depend on a value which the brief leaves out.
+
+use serde_json::json;
+
+use super::worlds::{BASE, ZONE};
+use super::{assert_says, promise, row};
+use crate::page::document_of;
+
+const CALL: &str = "[call.db]\nfrom = 'api'\nto = 'db'\n";
+const MACHINE: &str = "[failure.f]\nmode = 'node_loss'\nstance = 'tolerate_transparent'\n";
+
+#[test]
+fn the_only_replica_loses_its_data_unless_a_disk_or_a_backup_is_left() {
+    for (store, data) in [
+        ("product = 'postgresql'", "db loses all data, unless it has a backup"),
+        ("product = 'postgresql'\nbackup.kind = 'none'", "db loses all data"),
+        ("product = 'rds'\nbackup.kind = 'none'", "db loses all data if the outage destroys its disks"),
+        ("product = 'azure_postgresql'", "db loses all data if the outage destroys its disks, unless it has a backup"),
+    ] {
+        let brief = format!("{BASE}{CALL}[dataset.db]\nreplication.n = 1\n{store}\n");
+        assert_eq!(row(&brief, "machine/dataset.db")["data"], data);
+    }
+}
+
+#[test]
+fn a_stated_number_of_replicas_needs_no_voters() {
+    let brief = |n: u32| format!("{BASE}{MACHINE}{CALL}[dataset.db]\nproduct = 'rabbitmq'\nreplication.n = {n}\n");
+    assert_eq!(promise(&brief(1), "survives/failure.f").0, "broken");
+    let (state, evidence) = promise(&brief(3), "survives/failure.f");
+    assert!(state == "open" && evidence.contains("replication.scheme") && !evidence.contains("voters"), "{evidence}");
+}
+
+#[test]
+fn a_lost_cache_is_harmless_only_with_a_timeout() {
+    let brief = format!(
+        "{BASE}{MACHINE}{CALL}[dataset.db]\nproduct = 'dynamodb'\ncapacity = '900/s'\n\
+         [dataset.hot]\nproduct = 'elasticache'\nreplication.n = 1\n\
+         [cache.hot]\non = 'api'\nstore = 'db'\nhit_ratio = 0.8\n[call.hot]\nfrom = 'api'\nto = 'hot'\n"
+    );
+    let (state, evidence) = promise(&brief, "survives/failure.f");
+    assert!(state == "open" && evidence.contains("call.hot.timeout"), "{state}: {evidence}");
+    assert_eq!(promise(&format!("{brief}timeout = '50ms'\n"), "survives/failure.f").0, "kept");
+}
+
+#[test]
+fn a_consistency_level_is_not_the_name_of_a_replica() {
+    for level in ["ONE", "QUORUM", "local_quorum"] {
+        let store = format!(
+            "product = 'cassandra'\nrto = '5min'\nreplication.quorum = {{ reads = '{level}', writes = '{level}' }}"
+        );
+        let (state, evidence) = promise(&format!("{BASE}{CALL}[dataset.db]\n{store}\n"), "back-within/dataset.db");
+        assert!(state == "open" && evidence.contains("replication.n"), "{state}: {evidence}");
+    }
+}
+
+#[test]
+fn a_backoff_that_would_take_the_threads_is_a_condition() {
+    let brief = |threads: u32, backoff: &str| {
+        format!(
+            "{BASE}[limit.t]\nservice = 'api'\nkind = 'threads'\nscope = 'instance'\nlimit = {threads}\n[service.recs]\n\
+             [call.recs]\nfrom = 'api'\nto = 'recs'\ncritical = false\ntimeout = '20ms'\nattempts = 3\n{backoff}"
+        )
+    };
+    let open = row(&brief(8, ""), "down/service.recs");
+    assert_says(&open["users"], "is retried without a backoff");
+    assert_eq!(open["waits_for"], json!(["call.recs.backoff"]));
+    for settled in [brief(500, ""), brief(8, "backoff.kind = 'none'")] {
+        assert_eq!(row(&settled, "down/service.recs")["users"], "no errors: callers respond without recs");
+    }
+}
+
+#[test]
+fn a_zone_breaks_no_promise_for_a_service_that_may_run_in_several_regions() {
+    let unplaced = BASE.replace("placement = ['eu/*']\n", "").replace("1500/s", "360/s");
+    assert_eq!(promise(&format!("{unplaced}{ZONE}"), "survives/failure.f").0, "broken");
+    let wider = format!("{unplaced}{ZONE}[region.us]\nzones = ['a', 'b', 'c']\n");
+    assert_eq!(promise(&wider, "survives/failure.f").0, "open");
+}
+
+#[test]
+fn a_failover_without_its_zones_is_no_more_exact_than_with_them() {
+    let brief = format!("{BASE}{CALL}[dataset.db]\nproduct = 'mongodb'\nreplication.n = 3\n");
+    let without_zones = brief.replace("region.eu.zones = ['a', 'b', 'c']\n", "").replace("placement = ['eu/*']\n", "");
+    assert_says(&row(&without_zones, "machine/dataset.db")["users"], "resume within 28s");
+}
+
+#[test]
+fn requests_behind_a_cache_fail_after_the_whole_timeout() {
+    let brief = BASE.replace("['eu/*']", "['eu/*', 'us/*']").replace("service_time.mean = '20ms'\n", "")
+        + "[region.us]\nzones = ['a']\n[topology]\nrtt = [{ between = ['eu/*', 'us/*'], p50 = '80ms' }]\n\
+           [dataset.db]\nreplication = { n = 1, placement = ['eu/a'] }\n[cache.hot]\non = 'api'\nstore = 'db'\nhit_ratio = 0.5\n"
+        + CALL
+        + "timeout = '1s'\n";
+    assert_says(&row(&brief, "hangs/dataset.db")["users"], "60% of the requests fail after 1s");
+}
+
+#[test]
+fn quorums_that_the_brief_does_not_state_are_not_called_chosen() {
+    let brief = format!("{BASE}{CALL}[dataset.db]\nproduct = 'cassandra'\nreplication.n = 3\n");
+    assert!(document_of(&brief).contains("`ONE`, `ONE` (default)"));
+    assert!(document_of(&format!("{brief}replication.w = 1\nreplication.r = 1\n")).contains("`ONE`, `ONE` (chosen)"));
+}
