@@ -1,4 +1,5 @@
 //! The time of a check of the demo, and how the time of whole commands grows with the number of services and with the length of call paths.
+//! With `BASELINE` set to an earlier program, only `check` of three briefs beside that one.
 
 #![allow(clippy::print_stdout, reason = "a benchmark prints its results")]
 
@@ -11,6 +12,9 @@ use std::time::{Duration, Instant};
 use rand::SeedableRng;
 use rand::seq::IteratorRandom;
 use rand_xoshiro::Xoshiro256PlusPlus;
+
+#[path = "support/side_by_side.rs"]
+mod side_by_side;
 
 /// Services and tiers. The number of tiers is the length of the longest call path.
 type Size = (usize, usize);
@@ -45,6 +49,45 @@ fn tiered((services, tiers): Size) -> String {
     text
 }
 
+/// A tree of 30 services, of which the last ten have a database each. Each of eight phases adds an instance.
+fn rollout() -> String {
+    let mut text = String::from("schema = 6\nregion.eu.zones = ['a', 'b', 'c']\n");
+    text.push_str("workload.w = { entry_service = 's0', rate_peak = '100/s' }\n");
+    text.push_str("slo.up = { workload = 'w', objective = '99.9%' }\n");
+    text.push_str("failure.zone = { mode = 'zone_loss', stance = 'tolerate_transparent' }\n");
+    for i in 0..30 {
+        let _ = writeln!(text, "[service.s{i}]\nreplicas = 3\nplacement = ['eu/*']");
+        text.push_str("capacity = '900/s'\nlatency.p99 = '20ms'\n");
+        if i > 0 {
+            let _ = writeln!(text, "[call.s{i}]\nfrom = 's{}'\nto = 's{i}'\ntimeout = '1s'\nattempts = 2", (i - 1) / 4);
+        }
+        if i >= 20 {
+            let _ =
+                writeln!(text, "[dataset.d{i}]\nproduct = 'postgresql'\nrpo = '0s'\nsize = '1 TB'\nreplication.n = 3");
+            let _ = writeln!(text, "[call.d{i}]\nfrom = 's{i}'\nto = 'd{i}'\ntimeout = '200ms'\nattempts = 2");
+        }
+    }
+    for i in 0..8 {
+        let _ = writeln!(text, "[phase.p{i}]\norder = {}\nset = {{ 'service.s{i}.replicas' = 4 }}", i + 1);
+    }
+    text
+}
+
+fn compare_with(baseline: &str) -> Result<(), Box<dyn Error>> {
+    let cases = [
+        ("the demo", dsbench::templates::DEMO.to_owned(), 31, 100),
+        ("900 services", tiered((900, 8)), 9, 100),
+        ("40 parts in 8 phases", rollout(), 5, 10),
+    ];
+    for (name, brief, rounds, goal) in cases {
+        let programs = [env!("CARGO_BIN_EXE_dsbench"), baseline];
+        let [ours, theirs] = side_by_side::fastest(programs, &["check"], &brief, rounds)?;
+        let share = 100.0 * ours.div_duration_f64(theirs);
+        println!("check of {name}: {ours:.1?} against {theirs:.1?}; {share:.0}%, goal {goal}%");
+    }
+    Ok(())
+}
+
 /// The median time of five runs.
 fn time(folder: &Path, command: &[&str], brief: &str) -> Result<Duration, Box<dyn Error>> {
     std::fs::write(folder.join("tiers.brief.toml"), brief)?;
@@ -64,6 +107,9 @@ fn time(folder: &Path, command: &[&str], brief: &str) -> Result<Duration, Box<dy
 }
 
 fn main() -> Result<(), Box<dyn Error>> {
+    if let Ok(baseline) = std::env::var("BASELINE") {
+        return compare_with(&baseline);
+    }
     let folder = tempfile::tempdir()?;
     let demo = time(folder.path(), &["check"], include_str!("../templates/demo.brief.toml"))?;
     println!("check   of the demo, with its model checks: {demo:.0?}, goal 100ms");

@@ -3,8 +3,7 @@
 #![allow(clippy::print_stdout, reason = "the table is what a benchmark is for")]
 
 use std::fmt::Write;
-use std::process::Command;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use dsbench::session::Session;
 use dsbench::tui::theme::{Abilities, Palette, Theme};
@@ -13,6 +12,8 @@ use ratatui::{Terminal, backend::TestBackend};
 
 #[path = "support/keys.rs"]
 mod keys;
+#[path = "support/side_by_side.rs"]
+mod side_by_side;
 
 type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
 
@@ -51,21 +52,8 @@ fn chain(length: usize, link: fn(&str) -> String) -> Result<String> {
     Ok(text)
 }
 
-/// The least time of `check` for each program. They run in turn, so that noise meets all alike.
 fn fastest<const N: usize>(programs: [&str; N], brief: &str) -> Result<[Duration; N]> {
-    let (file, mut least) = (tempfile::NamedTempFile::new()?, [Duration::MAX; N]);
-    std::fs::write(&file, brief)?;
-    for _ in 0..15 {
-        for (program, least) in programs.iter().zip(&mut least) {
-            let start = Instant::now();
-            let done = Command::new(program).args(["check", "--design"]).arg(file.path()).output()?;
-            *least = start.elapsed().min(*least);
-            if done.status.code() > Some(1) {
-                return Err(String::from_utf8_lossy(&done.stderr).into());
-            }
-        }
-    }
-    Ok(least)
+    side_by_side::fastest(programs, &["check", "--design"], brief, 15)
 }
 
 fn key_in_the_lab() -> Result<()> {
