@@ -116,6 +116,10 @@ pub(crate) fn forks(scheme: Scheme, d: &DatasetView<'_>, t: &mut Provenance) -> 
         _ => {}
     }
     let r = d.replication();
+    // No other replica can be promoted.
+    if *r.stated().n() == Some(1) && r.stated().learners().is_none() {
+        return None;
+    }
     let mode = t.take(r.failover_mode())?;
     if mode == FailoverMode::None {
         return None;

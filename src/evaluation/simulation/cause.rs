@@ -340,13 +340,12 @@ impl Window<'_> {
         let design = self.design;
         let share = |i: usize| self.at(i, |c| c.rejected) / self.at(i, |c| c.attempts).max(1e-9);
         let station = design.reached().filter(|i| share(*i) > 0.05).max_by(|a, b| share(*a).total_cmp(&share(*b)));
-        let (name, share, culprit) = match station {
-            Some(i) => (design.stations[i].name(), share(i), Culprit::Overloaded(vec![i])),
-            None => {
-                let (call, share) = self.call_with_most(|c| c.rejected)?;
-                let (id, has_pool) = (design.calls[call], design.model.calls[call].guards.pool.is_some());
-                (Phrase::of(id), share, if has_pool { Culprit::Pool(id) } else { Culprit::None })
-            }
+        let (name, share, culprit) = if let Some(i) = station {
+            (design.stations[i].name(), share(i), Culprit::Overloaded(vec![i]))
+        } else {
+            let (call, share) = self.call_with_most(|c| c.rejected)?;
+            let (id, has_pool) = (design.calls[call], design.model.calls[call].guards.pool.is_some());
+            (Phrase::of(id), share, if has_pool { Culprit::Pool(id) } else { Culprit::None })
         };
         Some(Cause { culprit, text: phrase!("A limit of {name} rejects {} of the attempts.", whole_percent(share)) })
     }

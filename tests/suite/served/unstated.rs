@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use super::worlds::{BASE, ZONE};
-use super::{assert_says, promise, row};
+use super::{assert_says, finding, promise, row};
 use crate::page::document_of;
 
 const CALL: &str = "[call.db]\nfrom = 'api'\nto = 'db'\n";
@@ -28,6 +28,17 @@ fn a_stated_number_of_replicas_needs_no_voters() {
     assert_eq!(promise(&brief(1), "survives/failure.f").0, "broken");
     let (state, evidence) = promise(&brief(3), "survives/failure.f");
     assert!(state == "open" && evidence.contains("replication.scheme") && !evidence.contains("voters"), "{evidence}");
+}
+
+#[test]
+fn a_single_replica_has_no_failover_that_could_lose_a_write() {
+    for (n, is_reported) in [(1, false), (2, true)] {
+        let brief = format!(
+            "{BASE}{CALL}[dataset.db]\nproduct = 'postgresql'\nreplication.n = {n}\n\
+             operation.get = {{ kind = 'read', consistency = 'linearizable' }}\n"
+        );
+        assert_eq!(finding(&brief, "CON-02/dataset.db.operation.get").is_some(), is_reported, "{n}");
+    }
 }
 
 #[test]

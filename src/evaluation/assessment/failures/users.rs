@@ -227,6 +227,8 @@ fn of_workload(w: &System<'_>, result: &Served, own: &Requests, limits: &[&Limit
         }
         (_, f64::INFINITY) if result.is_doomed(w, own) => phrase!("fail"),
         (_, f64::INFINITY) => phrase!("wait without a timeout"),
+        // The time would be that of a queue, which requests to a lost part need not build.
+        _ if result.is_doomed(w, own) && result.limits.iter().any(Limit::is_overload) => phrase!("fail"),
         _ if lacks_backoff(w, result) || lacks_quorum(result) => phrase!("fail"),
         (_, ms) => phrase!("fail after {}", show_ms(ms)),
     };

@@ -78,7 +78,7 @@ impl Served {
     pub fn causes(&self, w: &System<'_>, world: &World) -> Vec<Limit> {
         let mut all = self.deciding().into_iter().copied().collect_vec();
         let fatal = self.fatal_parts(w);
-        let is_overloaded = self.limits.iter().any(|limit| matches!(limit.cause, Cause::Capacity { .. }));
+        let is_overloaded = self.limits.iter().any(Limit::is_overload);
         if all.iter().any(Limit::can_follow) && (is_overloaded || !fatal.is_empty()) {
             let mut state = self.state.clone();
             for part in &fatal {
@@ -105,7 +105,7 @@ impl Served {
         }
         all.retain(|limit| !self.is_moot(w, limit));
         all.order_by(|a, b| a.lacks().cmp(&b.lacks()).then(b.lost.total_cmp(&a.lost)));
-        if self.limits.len() > 1 && all.iter().any(|limit| matches!(limit.cause, Cause::Capacity { .. })) {
+        if self.limits.len() > 1 && all.iter().any(Limit::is_overload) {
             let wanted = demand(w, world);
             for limit in &mut all {
                 limit.face(wanted.parts[limit.part].admitted);

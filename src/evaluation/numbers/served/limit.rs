@@ -101,9 +101,13 @@ impl Limit {
         matches!(self.cause, Cause::Capacity { .. } | Cause::Gate { .. } | Cause::Ceiling { .. })
     }
 
+    pub fn is_overload(&self) -> bool {
+        matches!(self.cause, Cause::Capacity { .. })
+    }
+
     /// Whether its part can just process its load, so that chance decides how long its queue gets.
     pub(super) fn is_saturation(&self) -> bool {
-        matches!(self.cause, Cause::Capacity { .. }) && self.lost <= 0.0
+        self.is_overload() && self.lost <= 0.0
     }
 
     /// Whether a rate alone exceeds it, however long the requests take.

@@ -205,7 +205,7 @@ impl Guard<'_> {
         let doubt = doubt.or(gate.copies.open.filter(|_| total > gate.size * gate.copies.least)).or(untimed);
         let is_raised = worst.need > Measure::Count.at_least(each);
         let occupancy = self.occupancy(cases);
-        let row = Row { doubt, trace, occupancy, ..Row::new(s.at, resource, self.subject(cases), measure, gate.at) };
+        let row = Row { doubt, occupancy, trace, ..Row::new(s.at, resource, self.subject(cases), measure, gate.at) };
         let mut row = row.needing(worst, has, &arithmetic);
         // Its need is a whole number of slots, which does not grow in step with the load.
         if gate.unit == Unit::InFlight {

@@ -6,6 +6,7 @@ use super::ceilings::{Ceiling, Place, Places, Reading, Stated, Walked};
 use super::exceeds;
 use super::routes::Routes;
 use crate::collect::CollectVec;
+use crate::model::brief::Rate;
 use crate::model::system::callees::EdgeKind;
 use crate::model::system::facts::{CacheView, CallView, QueueView, ServiceView};
 use crate::model::system::gates::Gate;
@@ -225,7 +226,7 @@ impl Admitted {
             let source = &self.routes.sources[number];
             let entry = source.entry;
             let Some(q) = w.queue(source.at.name()).filter(|q| q.at == source.at) else { continue };
-            let stated = q.raw.rate_in.map_or(0.0, |rate| rate.get());
+            let stated = q.raw.rate_in.map_or(0.0, Rate::get);
             let sent = self.sent(&q);
             let Some(routes) = Arc::get_mut(&mut self.routes) else { break };
             let is_adjustable = |edge: &usize| {
@@ -380,7 +381,7 @@ impl QueueView<'_> {
     pub(crate) fn arrivals(&self) -> Option<Load> {
         self.rate_in().value?;
         let sent = self.sent();
-        let Some(stated) = self.raw.rate_in.map(|rate| rate.get()) else { return sent };
+        let Some(stated) = self.raw.rate_in.map(Rate::get) else { return sent };
         let average = stated * sent.map_or(1.0, |sent| sent.average / sent.peak);
         Some(cause_of(self.system(), &self.at).with_rates([stated, stated, average, stated]))
     }

@@ -47,14 +47,12 @@ impl Walk<'_> {
     /// The pools in front of an overloaded part are full because their calls queue there, whatever their size.
     pub(super) fn blame_callees(&mut self, causes: &[Limit]) {
         let (links, limits) = (&self.model.links, &mut self.out.limits);
-        for cause in causes.iter().filter(|limit| matches!(limit.cause, Cause::Capacity { .. })) {
+        for cause in causes.iter().filter(|limit| limit.is_overload()) {
             let is_symptom = |limit: &Limit| {
                 limit.is_full_pool() && limit.edge.is_some_and(|edge| links[edge].edge.to == cause.part)
             };
             if limits.iter().any(is_symptom) {
-                limits.retain(|limit| {
-                    !is_symptom(limit) && (limit.part != cause.part || !matches!(limit.cause, Cause::Capacity { .. }))
-                });
+                limits.retain(|limit| !is_symptom(limit) && (limit.part != cause.part || !limit.is_overload()));
                 limits.insert(0, *cause);
             }
         }
@@ -70,7 +68,7 @@ impl Walk<'_> {
             let Some(utilisation) = *utilisation else { continue };
             let is_overloaded = exceeds(utilisation, 1.0);
             let is_full = is_overloaded || has_waits && utilisation >= SATURATED;
-            let is_noted = |limit: &Limit| limit.part == part && matches!(limit.cause, Cause::Capacity { .. });
+            let is_noted = |limit: &Limit| limit.part == part && limit.is_overload();
             if is_full && self.model.is_needed[part] && !self.out.limits.iter().any(is_noted) {
                 let lost = if is_overloaded { 1.0 - utilisation.recip() } else { 0.0 };
                 let per_s = first_attempts[part];

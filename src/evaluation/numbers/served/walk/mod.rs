@@ -89,7 +89,7 @@ struct Walk<'a> {
 
 pub(super) fn walk(model: &Model, state: State, load: f64, healthy: Option<&Served>) -> Served {
     let (mut out, has_collapsed) = Walk::new(model, &state, load, healthy, Overload::Collapses).run();
-    let is_overloaded = out.limits.iter().any(|limit| matches!(limit.cause, Cause::Capacity { .. }));
+    let is_overloaded = out.limits.iter().any(Limit::is_overload);
     // The queue of an overloaded part fills the threads in front of it, which then keep that queue short.
     let has_threads = is_overloaded && model.parts.iter().flat_map(|part| &part.gates).any(Gate::counts_time);
     let is_saturated = out.limits.iter().any(Limit::is_saturation);
