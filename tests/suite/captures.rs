@@ -202,7 +202,8 @@ fn the_replicas_are_captured() {
         ("Llc", "On the side without", "c cuts a region off: one side serves, and the other waits"),
     ] {
         terminal.press(keys);
-        terminal.wait_for(shows);
+        // The keys pass the loss of a zone, whose name starts with that of its region.
+        terminal.until(shows, |t| t.whole() && t.shows(shows) && !t.shows("Without us-east-1/"));
         frames.push(Frame::of(terminal.emulator.screen(), caption, 5.0));
     }
     terminal.press("q");
