@@ -25,9 +25,11 @@ pub fn value_text(ty: &Ty, value: &Value) -> String {
         (Ty::List(of), Value::Array(list)) => list.iter().map(|v| value_text(of, v)).collect_vec().join(", "),
         (Ty::Record(fields), Value::Table(table)) => {
             let of = |name: &str| fields.iter().find(|f| f.name == name).map_or(Ty::Text, |f| (f.ty)());
-            // The kind needs no label: "dns, ttl 60s".
+            // A kind and a size need no label: "dns, ttl 60s", "reads 3000/s, 10 GB".
             let one = |(k, v): (&String, &Value)| match k.as_str() {
-                "kind" => value_text(&of(k), v),
+                "kind" | "bytes" => value_text(&of(k), v),
+                "rps_r" => format!("reads {}", value_text(&of(k), v)),
+                "rps_w" => format!("writes {}", value_text(&of(k), v)),
                 _ => format!("{} {}", in_prose(k), value_text(&of(k), v)),
             };
             table.iter().map(one).collect_vec().join(", ")

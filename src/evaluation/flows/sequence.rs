@@ -139,7 +139,7 @@ impl Sequence {
         let (mut parts, runs) = (IndexSet::new(), story.actors.len());
         let start = |number: usize| {
             let (own, next) = (&story.events[number], story.events.get(number + 1)?);
-            own.text.strip_prefix("starts ").filter(|_| own.spot.is_none() && own.actor == next.actor)
+            if own.actor == next.actor { own.start_values.as_deref() } else { None }
         };
         let rows =
             story.events.iter().enumerate().filter(|(number, _)| start(*number).is_none()).map(|(number, event)| {
@@ -156,7 +156,7 @@ impl Sequence {
                 let text = number
                     .checked_sub(1)
                     .and_then(start)
-                    .map_or_else(|| text.to_owned(), |values| format!("{text} ({values})"));
+                    .map_or_else(|| text.to_owned(), |values| format!("{text} (with {values})"));
                 Row { shape, text, depth: 0, event: number, run: event.actor, spot: event.spot }
             });
         let rows = rows.collect_vec();

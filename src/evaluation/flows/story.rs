@@ -38,6 +38,8 @@ pub(crate) struct Story {
     pub events: Vec<Event>,
     /// "then stripe.charge has 2 rows with order_id = 1".
     pub end: String,
+    /// The rows of that end, for another sentence.
+    pub ending: String,
 }
 
 #[derive(Debug, Clone, PartialEq)]
@@ -47,6 +49,8 @@ pub(crate) struct Event {
     pub text: String,
     pub fault: Option<Fault>,
     pub spot: Option<Spot>,
+    /// The values that a run has chosen, if the event is only its start.
+    pub start_values: Option<String>,
     pub is_read: bool,
     pub takes_time: bool,
     /// The committed rows after it.
@@ -63,6 +67,7 @@ impl Story {
             text,
             fault: None,
             spot: None,
+            start_values: None,
             is_read: false,
             takes_time: false,
             tables: Arc::new([]),
@@ -76,6 +81,7 @@ impl Story {
             runs: IndexSet::new(),
             events,
             end: end.to_owned(),
+            ending: String::new(),
         }
     }
 
@@ -125,6 +131,7 @@ impl Way {
             text: event.text.clone(),
             fault: event.fault,
             spot: event.step.map(spot),
+            start_values: event.start_values.clone(),
             is_read: event
                 .step
                 .is_some_and(|step| matches!(program.steps[step].summary.split(' ').nth(1), Some("select" | "get"))),
@@ -132,10 +139,12 @@ impl Way {
             tables: Arc::clone(&event.tables),
             commands: event.commands.clone(),
         });
+        let ending = ending(design, invariant, found);
         let story = Story {
             actors: actors.iter().map(|actor| actor_name(design, *actor, &actors)).collect_vec(),
             events: events.collect_vec(),
-            end: end(design, invariant, found),
+            end: format!("then {ending}"),
+            ending,
             short_names: actors.iter().map(|actor| short_name(design, *actor, &actors)).collect_vec(),
             runs: actors,
         };
@@ -231,7 +240,7 @@ fn cause(program: &Program, found: &Counterexample) -> Phrase {
     }
 }
 
-fn end(design: &Design, invariant: usize, found: &Counterexample) -> String {
+fn ending(design: &Design, invariant: usize, found: &Counterexample) -> String {
     let null = found.is_null.then(|| "the condition is null, which counts as false".to_owned());
     let invariant = &design.invariants[invariant];
     let is_comparison = invariant.claim == Claim::Sequential;
@@ -258,7 +267,7 @@ fn end(design: &Design, invariant: usize, found: &Counterexample) -> String {
         let within = invariant.within.map(|ms| format!(" within {}", Span::natural(ms as f64)));
         facts.push(format!("no later step corrects that{}", within.unwrap_or_default()));
     }
-    format!("then {}", facts.join("; "))
+    facts.join("; ")
 }
 
 /// Where not all rows are shown, those of the start say the least.

@@ -7,7 +7,7 @@ use crate::documents::decision::prose::{count, counted};
 use crate::documents::export::escape::{code, markdown};
 use crate::documents::export::overview::overview;
 use crate::evaluation::assessment::risks::Risk;
-use crate::evaluation::rules::course::{REMAINING, Summary, course};
+use crate::evaluation::rules::course::{Summary, course};
 use crate::model::brief::states::{Row, Timeline};
 use crate::model::brief::{Change, Id, PhaseKind, Rollback};
 use crate::model::system::System;
@@ -68,12 +68,7 @@ pub fn change(p: &Page<'_>) -> String {
         (rows.len() > LISTED).then(|| format!("- The change list has {} more.", count((rows.len() - LISTED) as u64)));
     let items: Vec<String> = rows.iter().take(LISTED).map(item).chain(more).collect_vec();
     // The problems that remain are among the risks.
-    let facts: Vec<String> = summary
-        .sentences()
-        .iter()
-        .filter(|text| !text.starts_with(REMAINING))
-        .map(|text| p.sentence(text))
-        .collect_vec();
+    let facts: Vec<String> = summary.achievements().iter().map(|text| p.sentence(text)).collect_vec();
     paragraphs([
         format!("**What changes**, over {}:", counted(summary.phases.len() as u64, "phase")),
         items.join("\n"),

@@ -216,7 +216,7 @@ pub fn partitioning(s: &Source<'_>) -> Block {
         table.row(vec!["Shards".into(), known(s, &p.shards())]);
         table.row(vec!["Nodes".into(), known(s, &p.nodes())]);
         table.pair("Virtual nodes per node", cell("vnodes_per_node"));
-        table.row(vec!["Shard capacity".into(), shard_cap(s, &at)]);
+        table.row(vec!["Shard capacity".into(), field(s, &format!("{at}.shard_cap"))]);
         table.pair("Splitting", cell("split"));
         table.row(vec!["Hot-key handling".into(), known(s, &p.hot_key())]);
         table.pair("Salts per hot key", cell("salts"));
@@ -232,10 +232,4 @@ pub fn partitioning(s: &Source<'_>) -> Block {
         block.text("No dataset is partitioned; each fits on one node.");
     }
     block
-}
-
-/// The capacity of one shard: reads, writes and size.
-fn shard_cap(s: &Source<'_>, at: &str) -> String {
-    let path = format!("{at}.shard_cap");
-    field(s, &path).replace("rps r ", "reads ").replace("rps w ", "writes ").replace("bytes ", "")
 }

@@ -5,7 +5,7 @@ mod joining;
 mod summary;
 
 pub(super) use joining::join;
-pub(crate) use summary::{REMAINING, Summary, phase_words};
+pub(crate) use summary::{Summary, phase_words};
 
 use super::FixWords;
 use crate::text::{Phrase, phrase};

@@ -159,31 +159,33 @@ impl Summary {
 
     /// The length, the pause, the way back, and the fate of today's problems.
     pub fn sentences(&self) -> Vec<Phrase> {
-        let known = self.phases.iter().filter_map(|phase| phase.duration_ms).reduce(|a, b| a + b);
-        let least = if self.phases.iter().all(|phase| phase.duration_ms.is_some()) { "" } else { "at least " };
-        let (repaired, remaining): (Vec<_>, Vec<_>) = self.today.iter().partition(|own| own.repaired_in.is_some());
+        let mut all = self.achievements();
+        let remaining = self.today.iter().filter(|own| own.repaired_in.is_none());
+        all.extend(listed("These problems of today remain", remaining));
+        all
+    }
+
+    /// The same without the problems that remain.
+    pub fn achievements(&self) -> Vec<Phrase> {
+        let mut all = Vec::new();
+        if let Some(ms) = self.phases.iter().filter_map(|phase| phase.duration_ms).reduce(|a, b| a + b) {
+            let least = if self.phases.iter().all(|phase| phase.duration_ms.is_some()) { "" } else { "at least " };
+            all.push(phrase!("The change takes {least}{}.", roughly(ms)));
+        }
+        if let Some(ms) = self.pause_ms {
+            all.push(phrase!("Writes pause for {}.", roughly(ms)));
+        }
+        if let Some(NoReturn { phase, why }) = &self.point_of_no_return {
+            all.push(phrase!("The point of no return is the phase {}: {why}.", Named(phase)));
+        }
         // A contradiction in the brief is no problem of the system.
-        let repaired = repaired.into_iter().filter(|own| !own.key.starts_with("MET-")).collect_vec();
-        let list = |label: &str, all: Vec<&ProblemOfToday>| {
-            (!all.is_empty()).then(|| {
-                phrase!(
-                    "{label}: {}.",
-                    Vec::from_iter(all.iter().map(|own| &own.text).collect::<indexmap::IndexSet<_>>()).joined("; ")
-                )
-            })
-        };
-        let all = [
-            known.map(|ms| phrase!("The change takes {least}{}.", roughly(ms))),
-            self.pause_ms.map(|ms| phrase!("Writes pause for {}.", roughly(ms))),
-            self.point_of_no_return
-                .as_ref()
-                .map(|own| phrase!("The point of no return is the phase {}: {}.", Named(own.phase), own.why)),
-            list("The change repairs these problems of today", repaired),
-            list(REMAINING, remaining),
-        ];
-        all.into_iter().flatten().collect_vec()
+        let repaired = self.today.iter().filter(|own| own.repaired_in.is_some() && !own.key.starts_with("MET-"));
+        all.extend(listed("The change repairs these problems of today", repaired));
+        all
     }
 }
 
-/// The start of the sentence about the problems that a change does not repair.
-pub(crate) const REMAINING: &str = "These problems of today remain";
+fn listed<'a>(label: &str, problems: impl Iterator<Item = &'a ProblemOfToday>) -> Option<Phrase> {
+    let texts: indexmap::IndexSet<&Phrase> = problems.map(|own| &own.text).collect();
+    if texts.is_empty() { None } else { Some(phrase!("{label}: {}.", texts.into_iter().joined("; "))) }
+}

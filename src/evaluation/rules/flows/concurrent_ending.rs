@@ -12,14 +12,11 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let mut inputs = out.trace();
         inputs.wait_for(FieldRef { kind: "invariant", ..way.spot.field }.field("always"));
         out.report(rule, &[&way.spot.field.field("")], inputs, |f| {
-            f.about(format!(
-                "only when runs overlap, {}",
-                way.story.end.trim_start_matches("then ").replace(" = ", " ")
-            ))
-            .quoting(Excerpt { spot: way.spot, story: Some(way.story.clone()) })
-            .condition("that outcome is wrong")
-            .advise("state what must hold as an invariant")
-            .at_price("the search then adds faults, and looks for a fix")
+            f.about(format!("only when runs overlap, {}", way.story.ending))
+                .quoting(Excerpt { spot: way.spot, story: Some(way.story.clone()) })
+                .condition("that outcome is wrong")
+                .advise("state what must hold as an invariant")
+                .at_price("the search then adds faults, and looks for a fix")
         });
     }
 }

@@ -80,7 +80,7 @@ impl Transition<'_> {
                 self.run.message = Some(Box::new(message));
             }
         }
-        self.tell_of_run(Self::describe_start);
+        self.tell_start();
     }
 
     /// The table for the reply of the current flow, if it is recorded.

@@ -26,6 +26,8 @@ pub struct Event {
     pub text: String,
     pub fault: Option<Fault>,
     pub commands: Vec<(Actor, super::script::Command)>,
+    /// The values that a run has chosen, if the event is only its start: `amount = 5`.
+    pub start_values: Option<String>,
     /// Whether time passes.
     pub takes_time: bool,
     /// The committed rows after it.
@@ -167,13 +169,24 @@ impl Transition<'_> {
         )
     }
 
-    pub fn describe_start(&self) -> String {
+    /// The message that a run receives, or the values that it chooses.
+    pub fn tell_start(&mut self) {
+        if self.events.is_none() {
+            return;
+        }
         let flow = &self.program.flows[self.run.frame.flow];
         if let (Trigger::Message { table, .. }, Some(message)) = (flow.trigger, &self.run.message) {
-            return format!("receives {}({})", self.program.tables[table].name, self.named(0..message.fields.len()));
+            let text = format!("receives {}({})", self.program.tables[table].name, self.named(0..message.fields.len()));
+            return self.tell_of_run(|_| text);
         }
         let chosen = self.named(flow.with.iter().filter(|(_, values)| values.len() > 1).map(|(variable, _)| *variable));
-        if chosen.is_empty() { chosen } else { format!("starts with {chosen}") }
+        if chosen.is_empty() {
+            return;
+        }
+        self.tell_of_run(|_| format!("starts with {chosen}"));
+        if let Some(last) = self.events.as_mut().and_then(|events| events.last_mut()) {
+            last.start_values = Some(chosen);
+        }
     }
 
     /// Local steps are left out, unless they read the clock.
