@@ -102,8 +102,11 @@ pub(crate) fn assumptions(w: &System<'_>, rows: &[Row]) -> Vec<Phrase> {
     let loses_machine = w
         .failures()
         .any(|f| f.is_tolerated() && *f.stated().mode() == Some(FailureMode::NodeLoss) && f.stated().scope().is_none());
-    if loses_machine && w.caches().filter_map(|c| w.dataset(c.id)).any(|d| d.replication().n().value == Some(1)) {
-        all.push(phrase!("a lost machine takes one instance of each part, the only copy of a cache included"));
+    for d in w.caches().filter_map(|c| w.dataset(c.id)) {
+        let copies = d.replication().n();
+        if loses_machine && copies.value == Some(1) && !copies.stated() {
+            all.push(phrase!("the cache {} has a single copy", d.id));
+        }
     }
     let rejects = |l: LimitView<'_>| {
         let s = l.stated().service().as_ref().and_then(|id| w.service(id)).filter(|s| !s.only_consumes());
@@ -112,7 +115,7 @@ pub(crate) fn assumptions(w: &System<'_>, rows: &[Row]) -> Vec<Phrase> {
             && s.is_some_and(|s| s.busy_time().is_some())
     };
     if has_load && w.limits().any(rejects) {
-        all.push(phrase!("a request that finds no free thread by chance is rejected"));
+        all.push(phrase!("for goals and capacities, a request that finds no free thread by chance is rejected"));
     }
     if has_load && w.calls().any(|call| call.holds_thread_untimed()) {
         all.push(phrase!("a call without a stated mean or median takes almost no time"));

@@ -2,23 +2,25 @@
 
 use super::judge::{Evidence, Judge, Subject};
 use crate::evaluation::numbers::prelude::*;
-use crate::evaluation::numbers::served::{Model, tolerance::tolerance};
+use crate::evaluation::numbers::served::{Harm, Model, tolerance::tolerance};
 use crate::evaluation::numbers::sizing::{Resource, Row, sizing};
-use crate::evaluation::rules::{FindingSummary, PromiseKind, STOPPED};
+use crate::evaluation::rules::{FindingSummary, PromiseKind, STOPPED, Topic};
 
 pub(super) fn failures(judge: &mut Judge<'_>) {
     let w = judge.system;
     let tolerated: Vec<FailureView<'_>> = w.failures().filter(FailureView::is_tolerated).collect_vec();
     let overloaded: Vec<&Row> =
         sizing(w).problems(&[Resource::Requests]).filter(|row| row.at.kind == "service").collect_vec();
-    let harmed = |failure: &FailureView<'_>, at: &FieldRef| {
+    let is_harmed = |failure: &FailureView<'_>, at: &FieldRef, topic: Topic| {
         let is_short = |row: &&Row| row.at == *at && row.need_in(Some(failure.at)) > row.has;
-        tolerance(failure).is_some_and(|s| s.harms.iter().any(|harm| harm.at == *at)) || overloaded.iter().any(is_short)
+        let is_own = |harm: &Harm| harm.at == *at && topic.explains(harm.lacks);
+        tolerance(failure).is_some_and(|s| s.harms.iter().any(is_own)) || overloaded.iter().any(is_short)
     };
     for failure in &tolerated {
         let Some(mode) = *failure.stated().mode() else { continue };
         let concerns = |finding: &FindingSummary| {
             let Some(entity) = finding.at.first().map(|at| FieldRef { sub: None, ..*at }) else { return false };
+            let harmed = |failure: &FailureView<'_>, at: &FieldRef| is_harmed(failure, at, finding.rule.topic);
             // A rule about several kinds of failure does not say which it means, but the count of each does.
             let is_specific = finding.rule.breaks.iter().filter(|kind| kind.is_failure()).count() == 1;
             if PromiseKind::of_failure(mode) == PromiseKind::Disruption {
@@ -38,7 +40,8 @@ pub(super) fn failures(judge: &mut Judge<'_>) {
         let short = short.or_else(|| super::conditions::dropped(w, failure.at).filter(|_| is_transparent));
         let short = short.or_else(|| super::conditions::backlog(w, failure.at));
         let evidence = evidence(failure, mode).and(super::recovery::after(failure, mode)).over(short, Some);
-        judge.add(subject, evidence, &concerns);
+        let lacks = tolerance(failure).and_then(|found| found.harms.first()).map(|worst| worst.lacks);
+        judge.add_for(lacks, subject, evidence, &concerns);
     }
 }
 

@@ -8,11 +8,13 @@ use crate::collect::CollectVec;
 use crate::evaluation::model_check::claims::{Checked, NoModel};
 use crate::evaluation::model_check::models::Verdict;
 use crate::evaluation::numbers::Figure;
+use crate::evaluation::numbers::served::Lacking;
 use crate::evaluation::rules::{
     CONTRADICTED, FindingSummaries, FindingSummary, Grade, Listed, PromiseKind, Rule, disproves,
 };
 use crate::model::system::facts::DatasetView;
 use crate::model::system::{FieldRef, Provenance, System};
+use crate::order::Order;
 use crate::text::number::thousands;
 
 /// The result of a method, whatever the findings say.
@@ -153,6 +155,18 @@ impl<'a> Judge<'a> {
 
     /// Judges a promise. `concerns` selects, among the findings that break its kind, those that are about it.
     pub fn add(&mut self, subject: Subject, evidence: Evidence, concerns: &dyn Fn(&FindingSummary) -> bool) {
+        self.add_for(None, subject, evidence, concerns);
+    }
+
+    /// The same where a refutation is for a part that lacks something.
+    pub fn add_for(
+        &mut self,
+        lacks: Option<Lacking>,
+        subject: Subject,
+        evidence: Evidence,
+        concerns: &dyn Fn(&FindingSummary) -> bool,
+    ) {
+        let explains = |finding: &FindingSummary| lacks.is_none_or(|lacks| finding.rule.topic.explains(lacks));
         let evidence = super::flows::outranking(self, &subject).into_iter().fold(evidence, Evidence::and);
         let of_kind = self.by_kind.get(&subject.kind).into_iter().flatten().map(|i| self.problems[*i]);
         let mut findings = of_kind.filter(|(finding, _)| concerns(finding)).collect_vec();
@@ -167,7 +181,9 @@ impl<'a> Judge<'a> {
         if let Evidence::Refuted { inputs, rule, entities, .. } = &evidence
             && inputs.is_proven()
             && let Some(first) = entities.first()
-            && findings.iter().all(|(finding, _)| !finding.grade().is_proven() || !is_about(finding, first))
+            && findings
+                .iter()
+                .all(|(finding, _)| !finding.grade().is_proven() || !is_about(finding, first) || !explains(finding))
         {
             // The first finding is named beside the evidence, so it has to be about the same part.
             let mut own = self.reporting(subject.kind, rule, &entities[..1], true);
@@ -175,6 +191,10 @@ impl<'a> Judge<'a> {
                 own = self.reporting(subject.kind, rule, entities, true);
             }
             findings.splice(..0, own);
+        } else if let Evidence::Refuted { entities, .. } = &evidence
+            && let Some(first) = entities.first()
+        {
+            findings.order_by_key(|(finding, _)| !(is_about(finding, first) && explains(finding)));
         }
         let refuted = matches!(&evidence, Evidence::Refuted { inputs, .. } if inputs.is_proven());
         let (mut waits_for, mut conditions) = (Vec::new(), Vec::new());

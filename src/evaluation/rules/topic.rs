@@ -1,5 +1,7 @@
 //! The topics of rules. The document chooses its headline and its section by the topic, so it lists no rules.
 
+use crate::evaluation::numbers::served::Lacking;
+
 /// The subject of a rule: a problem that has its own headline, or else the general topic of its family.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[non_exhaustive]
@@ -147,6 +149,11 @@ pub enum Topic {
 }
 
 impl Topic {
+    /// Whether a finding on a part can account for what that part lacks. One on capacity says nothing about its threads.
+    pub(crate) fn explains(self, lacks: Lacking) -> bool {
+        !matches!((self, lacks), (Self::Survivors, Lacking::Concurrency | Lacking::Time))
+    }
+
     /// Whether it is about an overload that sustains itself, on which a simulation has the last word.
     pub(crate) fn is_simulated(self) -> bool {
         matches!(self, Self::MultipliedRetries | Self::RetryLoad | Self::ColdCache | Self::NoRecovery)

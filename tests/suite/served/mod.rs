@@ -10,6 +10,7 @@ mod load;
 mod missed;
 mod one_load;
 mod ordinary;
+mod several_causes;
 mod stores;
 mod table;
 mod unstated;

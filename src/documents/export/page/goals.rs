@@ -62,7 +62,11 @@ fn result(p: &Page<'_>, goal: &Goal<'_>) -> String {
             let keys = goal.promises.iter().flat_map(|promise| &promise.findings);
             let is_behind =
                 |risk: &Risk| risk.findings.iter().any(|f| keys.clone().any(|key| key.id() == (f.rule.id, &f.at[..])));
-            let risks = p.risks_named(is_behind).or_else(|| goal.promises[0].is_waived.then(|| "accepted".to_owned()));
+            let first = keys.clone().next().map(|key| key.id());
+            let has_reason = |risk: &Risk| risk.findings.iter().any(|f| first == Some((f.rule.id, &f.at[..])));
+            let risks = p
+                .risks_named_after(has_reason, is_behind)
+                .or_else(|| goal.promises[0].is_waived.then(|| "accepted".to_owned()));
             // A risk has its own arithmetic; only the case that breaks a tolerated failure is news.
             let state =
                 if goal.promises[0].at.kind == "failure" || risks.as_ref().is_none_or(|risks| risks == "accepted") {

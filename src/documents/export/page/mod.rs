@@ -34,6 +34,7 @@ use crate::evaluation::assessment::tables::NOT_STATED;
 use crate::evaluation::numbers::Figure;
 use crate::evaluation::promises::Tally;
 use crate::model::system::System;
+use crate::order::Order;
 use crate::text::{Phrase, agree, join, phrase};
 
 /// The inputs of one document.
@@ -94,8 +95,16 @@ impl<'a> Page<'a> {
 
     /// "risk 2" or "risks 1 and 3"; `None` if no risk is `wanted`.
     fn risks_named(&self, wanted: impl Fn(&Risk) -> bool) -> Option<String> {
-        let numbers = self.design.risks().iter().zip(1..).filter(|(risk, _)| wanted(risk));
-        let numbers: Vec<u32> = numbers.map(|(_, number)| number).take(3).collect_vec();
+        self.risks_named_after(|_| false, wanted)
+    }
+
+    /// The same where those that are `foremost` must not be left out of a long list.
+    fn risks_named_after(&self, foremost: impl Fn(&Risk) -> bool, wanted: impl Fn(&Risk) -> bool) -> Option<String> {
+        const NAMED: usize = 3;
+        let mut risks = self.design.risks().iter().zip(1..).filter(|(risk, _)| wanted(risk)).collect_vec();
+        risks.order_by_key(|(risk, _)| !foremost(risk));
+        let mut numbers: Vec<u32> = risks.iter().take(NAMED).map(|(_, number)| *number).collect_vec();
+        numbers.sort_unstable();
         (!numbers.is_empty()).then(|| format!("{} {}", agree(numbers.len(), "risk", "risks"), join(&numbers, "and")))
     }
 

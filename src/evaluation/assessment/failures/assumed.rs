@@ -56,12 +56,11 @@ pub(super) fn assumed(w: &System<'_>, world: &World, result: &Served) -> Assumed
     all.extend(places(w, world, result));
     all.extend(calls(w, world, result));
     // If a stated place loses a part that every request needs, the places of the others decide only about their data.
-    let are_doomed = !result.requests.is_empty() && result.requests.iter().all(|own| result.is_doomed(w, own));
     let is_placed = |part: &usize| {
         let at = w.network().parts[Model::of(w).holder(*part).unwrap_or(*part)];
         !all.contains(&Assumption::FirstRegion(at)) && !all.contains(&Assumption::InLostZone(at))
     };
-    if !are_doomed || !result.fatal_parts(w).iter().any(is_placed) {
+    if !result.are_all_doomed(w) || !result.fatal_parts(w).iter().any(is_placed) {
         return Assumed { users: all.into_iter().collect_vec(), data: Vec::new() };
     }
     let mut assumed = Assumed::default();

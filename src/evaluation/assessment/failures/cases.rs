@@ -2,7 +2,7 @@
 
 use crate::evaluation::numbers::outcome::{Event, Outcome, Writes};
 use crate::evaluation::numbers::prelude::*;
-use crate::evaluation::numbers::served::{Slowdown, World};
+use crate::evaluation::numbers::served::{Scope, Slowdown, World};
 use crate::model::system::callees::EdgeKind;
 use crate::model::system::loss::{Part, regions, zones};
 
@@ -119,7 +119,7 @@ pub(super) fn all(w: &System<'_>) -> Vec<Case> {
             let world = match kind {
                 Kind::Down => World { down: vec![*at], ..World::default() },
                 Kind::Hangs => World { slow: vec![(*at, Slowdown::Hang)], ..World::default() },
-                _ => World { events: vec![(Event::Machines(lost), Some(vec![*at]))], ..World::default() },
+                _ => World::within(Event::Machines(lost), Scope::Only(vec![*at])),
             };
             let is_tolerated = tolerates(kind, &|f| f.strikes(at) && f.stated().concurrent_max().unwrap_or(1) >= lost);
             let strikes_leader = matches!(kind, Kind::Machine | Kind::TwoMachines)

@@ -96,7 +96,7 @@ fn stopped_parts(w: &System<'_>, case: &Case, row: &Row) -> Option<Phrase> {
     let (model, state) = (Model::of(w), served::state(w, &case.world));
     let mut names = indexmap::IndexSet::new();
     for (part, at) in model.in_order() {
-        let is_unplaced = at.kind == "service" && w.service(at.name()).is_some_and(|s| !s.placement().stated());
+        let is_unplaced = w.service_at(part).is_some_and(|s| s.at == at && !s.placement().stated());
         let is_assumed = is_unplaced || row.assumed.contains(&Assumption::FirstRegion(at));
         if model.is_needed[part] && state.conditions[part].stop.is_some() && !is_assumed {
             names.extend(at.id);

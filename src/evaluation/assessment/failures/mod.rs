@@ -57,6 +57,8 @@ pub(crate) struct Row {
     pub waits_for: Vec<FieldRef>,
     /// The deepest cause of the requests that keep failing.
     pub culprit: Option<Culprit>,
+    /// The parts whose limits fail further requests.
+    further: Vec<FieldRef>,
     pub assumed: Vec<Assumption>,
     /// Its failures, each with the part that it strikes unless that is a place.
     pub causes: Vec<(Kind, Option<FieldRef>)>,
@@ -110,6 +112,7 @@ fn row(w: &System<'_>, world: &World, result: &Served, is_tolerated: bool) -> Ro
     Row {
         ids: Vec::new(),
         culprit: seen.culprit,
+        further: seen.further,
         assumed,
         failures: Vec::new(),
         parts: Vec::new(),
@@ -135,7 +138,8 @@ pub(crate) fn table(w: &System<'_>) -> Vec<Row> {
 
 /// A system that fails at its peak would do so in every row, so its failures are then shown at a low load.
 fn is_overloaded(w: &System<'_>) -> bool {
-    healthy(w).deciding().iter().any(|limit| limit.is_of_load())
+    // A few requests that are rejected by chance hide no other harm.
+    healthy(w).deciding().iter().any(|limit| limit.is_of_load() && !limit.is_chance)
 }
 
 /// One row for each case, without its name.
@@ -172,7 +176,8 @@ fn collapses(w: &System<'_>, case: &Case) -> bool {
 fn peak(w: &System<'_>) -> Option<Row> {
     let title =
         if is_overloaded(w) { phrase!("{AT_PEAK} (the other rows are for a low load)") } else { Phrase::from(AT_PEAK) };
-    (is_overloaded(w) || !healthy(w).backlogs.is_empty()).then(|| Row {
+    let fails_requests = healthy(w).deciding().iter().any(|limit| limit.is_of_load());
+    (fails_requests || !healthy(w).backlogs.is_empty()).then(|| Row {
         ids: vec!["peak".to_owned()],
         failures: vec![title],
         ..row(w, &World::default(), healthy(w), false)
@@ -187,6 +192,8 @@ fn merged(rows: Vec<(Row, &Case)>, all: &[Case], remark: &dyn Fn(&Case) -> &'sta
     let mut by_effect: IndexMap<Effect, (Row, Vec<&Case>)> = IndexMap::new();
     for (own, case) in rows {
         let (known, alike) = by_effect.entry(own.effect.clone()).or_insert_with(|| (own.clone(), Vec::new()));
+        // The bounds of a row hold for each of its failures.
+        known.good = known.good.zip(own.good).map(|(a, b)| [a[0].min(b[0]), a[1].max(b[1])]);
         known.waits_for.extend(own.waits_for);
         known.harms.extend(own.harms);
         known.assumed.extend(own.assumed);

@@ -52,8 +52,8 @@ impl Row {
                 self.effect.is_harmful && is_about(finding, part) && stops(finding) && bears_on(finding, *kind, w)
             }
             (Kind::Zone | Kind::Region, _) => {
-                let is_of_culprit = self.culprit.is_some_and(|culprit| is_about(finding, &culprit.part));
-                is_of_culprit
+                let mut culprits = self.culprit.iter().map(|culprit| &culprit.part).chain(&self.further);
+                culprits.any(|part| is_about(finding, part))
                     && self.effect.is_tolerated
                     && finding.rule.breaks.contains(&PromiseKind::of_failure(kind.mode()))
                     && bears_on(finding, *kind, w)

@@ -20,6 +20,8 @@ pub(in crate::evaluation::assessment) struct Seen {
     pub text: Phrase,
     pub because: Option<Phrase>,
     pub culprit: Option<Culprit>,
+    /// The parts whose limits fail further requests.
+    pub further: Vec<FieldRef>,
     pub is_harmful: bool,
     /// Whether the brief states too little for any result.
     pub is_unknown: bool,
@@ -41,16 +43,25 @@ impl Seen {
     }
 }
 
+/// In per cent, with two digits.
 fn share(part: f64) -> String {
-    format!("{}%", show_short(if part < 0.0995 { 100.0 * part } else { (100.0 * part).round() }))
+    let steps = if part < 0.01 {
+        100.0
+    } else if part < 0.0995 {
+        10.0
+    } else {
+        1.0
+    };
+    format!("{}%", show_short((100.0 * part * steps).round() / steps))
 }
 
 pub(super) fn seen(w: &System<'_>, world: &World, result: &Served) -> Seen {
     let mut own = Seen::default();
     let network = w.network();
-    let causes = result.causes(w, world);
+    let mut causes = result.causes(w, world);
+    causes.retain(|limit| !is_usual_chance(w, result, limit));
     // Beside a lost part that fails every request, another cause changes nothing that users see.
-    let are_doomed = !result.requests.is_empty() && result.requests.iter().all(|own| result.is_doomed(w, own));
+    let are_doomed = result.are_all_doomed(w);
     let limit = causes.iter().find(|limit| !are_doomed || limit.lacks() == Lacking::Availability);
     let mut parts = failing(w, world, result);
     // Without a workload, a stated utilisation or placement can still show that a service fails.
@@ -62,7 +73,9 @@ pub(super) fn seen(w: &System<'_>, world: &World, result: &Served) -> Seen {
     let keep_failing = !parts.is_empty();
     own.is_harmful = keep_failing;
     if keep_failing {
-        own.because = limit.map(|limit| reason(w, result, limit));
+        let further = if are_doomed { Vec::new() } else { result.further_causes(w, world, &causes) };
+        own.because = limit.map(|limit| reason(w, result, limit, &further));
+        own.further = further.iter().map(|limit| network.parts[limit.part]).collect_vec();
         parts.extend(later(w, world, result));
     }
     parts.extend(datasets(w, result, &mut own));
@@ -123,17 +136,30 @@ pub(super) fn seen(w: &System<'_>, world: &World, result: &Served) -> Seen {
     let worst = result.requests.iter().min_by(|a, b| a.least_good.total_cmp(&b.least_good));
     let good = worst.filter(|_| own.is_harmful || is_known && is_placed).map(|worst| {
         // While a hang lasts, the queue for the threads can grow until no request is served in time.
-        let may_all_fail = !world.slow.is_empty() && all_wait_after(w, worst, &result.deciding()).is_some();
+        let may_all_fail = !world.slow.is_empty() && all_wait_after(worst, &result.deciding()).is_some();
         [if may_all_fail { 0.0 } else { worst.least_good }, if own.is_partial { 1.0 } else { worst.good }]
     });
     Seen { text: parts.joined("; "), good, ..own }
 }
 
-/// The arithmetic of a limit. That of a partition holds only once all traffic has left the side that lacks a part.
-fn reason(w: &System<'_>, result: &Served, limit: &Limit) -> Phrase {
-    match one_sided(w, result).filter(|_| limit.is_of_load()) {
-        Some(lacking) => phrase!("{lacking}; if all its traffic moves, {}", limit.text(w)),
-        None => limit.text(w),
+/// Whether a limit rejects about as many requests by chance without the failure.
+fn is_usual_chance(w: &System<'_>, result: &Served, limit: &Limit) -> bool {
+    let is_same =
+        |usual: &Limit| (usual.part, usual.edge) == (limit.part, limit.edge) && usual.lost >= 0.9 * limit.lost;
+    limit.is_chance && !std::ptr::eq(result, healthy(w)) && healthy(w).limits.iter().any(is_same)
+}
+
+/// The arithmetic of a limit, or the size of several. That of a partition holds only once all traffic has left the side
+/// that lacks a part.
+fn reason(w: &System<'_>, result: &Served, limit: &Limit, further: &[Limit]) -> Phrase {
+    let mut text = limit.text(w);
+    if !further.is_empty() {
+        let all = std::iter::once(limit).chain(further.iter().take(2));
+        text = all.map(|limit| limit.in_brief(w)).joined("; also, ");
+    }
+    match one_sided(w, result) {
+        Some(lacking) if limit.is_of_load() => phrase!("{lacking}; if all its traffic moves, {text}"),
+        _ => text,
     }
 }
 
@@ -187,12 +213,12 @@ fn is_queue(own: &Requests, limit: &Limit) -> bool {
 }
 
 /// The time after which all requests of a workload wait for a thread, ms.
-fn all_wait_after(w: &System<'_>, own: &Requests, limits: &[&Limit]) -> Option<f64> {
+fn all_wait_after(own: &Requests, limits: &[&Limit]) -> Option<f64> {
     let mut times = Vec::new();
     for limit in limits {
-        let is_of_threads = limit.edge.is_none() && limit.gate().is_some_and(|gate| gate.kind == "limit");
-        let holds_up_all = own.least_good < 0.5 || is_queue(own, limit) || is_of_threads && limit.has_bystanders();
-        if holds_up_all && !limit.rejects(w) {
+        let holds_up_all =
+            own.least_good < 0.5 || is_queue(own, limit) || limit.is_shared_resource() && limit.has_bystanders();
+        if holds_up_all && !limit.rejects() {
             times.extend(limit.exhausted_after());
         }
     }
@@ -203,7 +229,7 @@ fn all_wait_after(w: &System<'_>, own: &Requests, limits: &[&Limit]) -> Option<f
 fn of_workload(w: &System<'_>, result: &Served, own: &Requests, limits: &[&Limit]) -> (Phrase, Phrase) {
     let (least, most) = (1.0 - own.good, 1.0 - own.least_good);
     let least = if least < NOTICEABLE && most - least > 0.01 { 0.0 } else { least };
-    if let Some(ms) = all_wait_after(w, own, limits) {
+    if let Some(ms) = all_wait_after(own, limits) {
         return (phrase!("at the peak, all requests"), phrase!("wait for a thread after {}", show_ms(ms)));
     }
     if limits.iter().any(|limit| is_queue(own, limit) && !limit.is_chance) {
@@ -227,8 +253,12 @@ fn of_workload(w: &System<'_>, result: &Served, own: &Requests, limits: &[&Limit
         }
         (_, f64::INFINITY) if result.is_doomed(w, own) => phrase!("fail"),
         (_, f64::INFINITY) => phrase!("wait without a timeout"),
-        // The time would be that of a queue, which requests to a lost part need not build.
-        _ if result.is_doomed(w, own) && result.limits.iter().any(Limit::is_overload) => phrase!("fail"),
+        // A balancer without instances rejects at once, while a lost address stays silent until the timeout.
+        _ if result.fatal_parts(w).iter().any(|part| result.state.conditions[*part].stop == Some(Stop::NoInstance)) => {
+            phrase!("fail")
+        }
+        // The time would be that of a queue, which requests that all fail anyway need not build.
+        _ if own.good < NOTICEABLE && result.limits.iter().any(Limit::is_overload) => phrase!("fail"),
         _ if lacks_backoff(w, result) || lacks_quorum(result) => phrase!("fail"),
         (_, ms) => phrase!("fail after {}", show_ms(ms)),
     };
@@ -258,7 +288,7 @@ fn later(w: &System<'_>, world: &World, result: &Served) -> impl Iterator<Item =
             .then(|| phrase!("after {}, a breaker fails calls to {to} at once", roughly(ms)))
     });
     let are_some_served = result.requests.iter().any(|own| own.good > NOTICEABLE && own.good < 1.0 - NOTICEABLE);
-    let are_all_waiting = result.requests.iter().all(|own| all_wait_after(w, own, &result.deciding()).is_some());
+    let are_all_waiting = result.requests.iter().all(|own| all_wait_after(own, &result.deciding()).is_some());
     let expiry = w.caches().filter(|_| are_some_served && !are_all_waiting).find_map(|cache| {
         let backing = cache.backing()?;
         let within = match cache.stated().ttl() {
@@ -329,6 +359,7 @@ fn datasets(w: &System<'_>, result: &Served, own: &mut Seen) -> Vec<Phrase> {
                 all.extend((!own.is_harmful).then(|| phrase!("writes to {} stop", d.id)));
                 own.is_harmful = true;
                 own.because = Some(text.clone());
+                own.further.clear();
             }
             Writes::AfterFailover | Writes::ByHand => {
                 own.is_harmful |= outcome.writes == Writes::ByHand;

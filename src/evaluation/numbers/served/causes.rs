@@ -13,6 +13,9 @@ use crate::order::Order;
 /// A smaller share of good requests counts as none.
 pub(super) const NONE: f64 = 1e-3;
 
+/// A limit that fails a smaller share of the requests is not named beside another one.
+const NOTICEABLE_SHARE: f64 = 0.02;
+
 /// The thing that a part lacks. A deeper cause comes first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -67,7 +70,7 @@ impl Limit {
     }
 
     /// Whether the waits or the retries that another limit causes can bring it about.
-    fn can_follow(&self) -> bool {
+    pub(super) fn can_follow(&self) -> bool {
         matches!(self.lacks(), Lacking::Concurrency | Lacking::Time)
             || matches!(self.cause, Cause::Capacity { has_retries: true, .. })
     }
@@ -90,8 +93,12 @@ impl Served {
             if remaining.is_empty() && fatal.is_empty() {
                 // The overloaded part is optional, or only its own queue and the retries after it keep it overloaded.
                 let behind = repaired.limits.iter().find_map(|limit| match limit.cause {
-                    Cause::Capacity { utilisation, .. } if Model::of(w).is_waited_for(limit.part) => {
-                        Some((limit.part, utilisation))
+                    Cause::Capacity { per_s, utilisation, has_retries, .. }
+                        if Model::of(w).is_waited_for(limit.part) =>
+                    {
+                        // The table of capacity counts first attempts, and so does this.
+                        let first = if has_retries { demand(w, world).parts[limit.part].admitted / per_s } else { 1.0 };
+                        Some((limit.part, if first * utilisation > 1.0 { first * utilisation } else { utilisation }))
                     }
                     _ => None,
                 });
@@ -149,6 +156,33 @@ impl Served {
     /// Whether all requests of a workload fail for a part that is gone, whatever their threads do.
     pub fn is_doomed(&self, w: &System<'_>, own: &Requests) -> bool {
         own.good < NONE && self.fatal_parts(w).into_iter().any(|part| Model::of(w).needs(&own.workload, part))
+    }
+
+    /// The same for every workload.
+    pub fn are_all_doomed(&self, w: &System<'_>) -> bool {
+        !self.requests.is_empty() && self.requests.iter().all(|own| self.is_doomed(w, own))
+    }
+
+    /// The limits that fail a noticeable share beside the first of some causes, if that alone leaves many failures unexplained.
+    pub fn further_causes(&self, w: &System<'_>, world: &World, causes: &[Limit]) -> Vec<Limit> {
+        let mut further: Vec<Limit> = Vec::new();
+        let Some(first) = causes.first().filter(|first| first.is_of_load()) else { return further };
+        let failing = self.requests.iter().map(|own| 1.0 - own.good).fold(0.0, f64::max);
+        if failing <= first.lost * first.calls + NOTICEABLE_SHARE {
+            return further;
+        }
+        // Without queues, no limit hides another one of the same part.
+        let mild = walk_once(Model::of(w), &self.state, world.load, Some(healthy(w)), Overload::Rejects);
+        let others =
+            mild.limits.iter().filter(|limit| limit.is_needed && limit.is_of_load() && !self.is_moot(w, limit));
+        for limit in causes.iter().chain(others) {
+            let is_same =
+                |other: &Limit| (other.part, other.edge, other.lacks()) == (limit.part, limit.edge, limit.lacks());
+            if limit.lost >= NOTICEABLE_SHARE && !is_same(first) && !further.iter().any(is_same) {
+                further.push(*limit);
+            }
+        }
+        further
     }
 
     /// The deepest cause of the requests that keep failing. `causes` are its own.

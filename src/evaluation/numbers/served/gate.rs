@@ -18,8 +18,22 @@ pub(crate) enum Unit {
     Measured(f64),
 }
 
+/// The statement of the brief that makes a gate.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum GateKind {
+    Limiter,
+    /// Threads, connections or a quota. `rejects` says that requests are stated not to wait for them.
+    Resource {
+        rejects: bool,
+    },
+    /// The pool of one call.
+    Pool,
+    Crash,
+}
+
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Gate {
+    pub kind: GateKind,
     /// The field that states its size.
     pub at: FieldRef,
     pub size: f64,
@@ -50,7 +64,7 @@ impl Gate {
             Or::A(count) => (count as f64, Unit::InFlight),
         };
         let copies = l.copies(&mut Provenance::new()).or_else(|| clients_of(l))?;
-        Some(Self { at: l.at.field("limit"), size, unit, copies, noun: "slots" })
+        Some(Self { kind: GateKind::Limiter, at: l.at.field("limit"), size, unit, copies, noun: "slots" })
     }
 
     pub fn of_limit(l: &LimitView<'_>) -> Option<Self> {
@@ -79,6 +93,7 @@ impl Gate {
             K::Quota | K::Partition => "slots",
         };
         Some(Self {
+            kind: GateKind::Resource { rejects: *l.stated().waits() == Some(false) },
             at: l.at.field("limit"),
             size: amount(limit),
             unit,
@@ -89,12 +104,26 @@ impl Gate {
 
     pub fn of_pool(c: &CallView<'_>) -> Option<Self> {
         let (size, copies) = ((*c.stated().max_concurrency())? as f64, Copies::of_callers(c, &mut Provenance::new())?);
-        Some(Self { at: c.at.field("max_concurrency"), size, unit: Unit::Pool, copies, noun: "connections" })
+        Some(Self {
+            kind: GateKind::Pool,
+            at: c.at.field("max_concurrency"),
+            size,
+            unit: Unit::Pool,
+            copies,
+            noun: "connections",
+        })
     }
 
     pub fn of_crashes(s: &ServiceView<'_>) -> Option<Self> {
         let (size, copies) = ((*s.stated().crashes_at())? as f64, Copies::each_of(s, &mut Provenance::new()));
-        Some(Self { at: s.at.field("crashes_at"), size, unit: Unit::Fatal, copies, noun: "waiting requests" })
+        Some(Self {
+            kind: GateKind::Crash,
+            at: s.at.field("crashes_at"),
+            size,
+            unit: Unit::Fatal,
+            copies,
+            noun: "waiting requests",
+        })
     }
 
     /// The requests in flight that it allows in all, if it counts those and survives more.
@@ -104,7 +133,12 @@ impl Gate {
 
     /// Whether it holds back requests above a rate deliberately.
     pub fn is_rate_limiter(&self) -> bool {
-        self.unit == Unit::PerSecond && self.at.kind == "limiter"
+        self.unit == Unit::PerSecond && self.kind == GateKind::Limiter
+    }
+
+    /// Whether the brief leaves open that a request waits for a free slot, and is not rejected.
+    pub fn may_queue(&self) -> bool {
+        self.unit == Unit::InFlight && self.kind == GateKind::Resource { rejects: false }
     }
 
     /// Whether its use was measured at the peak, on whatever instances ran then.

@@ -1,7 +1,7 @@
 //! The limits that keep requests from being served, with their arithmetic and their inputs.
 
 use super::causes::Lacking;
-use super::gate::{Gate, Passage, Unit};
+use super::gate::{Gate, GateKind, Passage, Unit};
 use super::model::Model;
 use super::reply::Stall;
 use super::state::{Stop, instance_inputs, is_own};
@@ -78,6 +78,8 @@ pub(crate) struct Harm {
     pub overuse: Option<f64>,
     /// Whether stated rates and counts alone show that requests fail for as long as the world lasts.
     pub is_outage: bool,
+    /// Whether a lost part fails every request in the same world, so that users do not see it.
+    pub is_hidden: bool,
     pub trace: Provenance,
 }
 
@@ -148,13 +150,20 @@ impl Limit {
     }
 
     /// Whether the brief says that a request which finds it full fails at once.
-    pub fn rejects(&self, w: &System<'_>) -> bool {
+    pub fn rejects(&self) -> bool {
         let Cause::Gate { gate, .. } = self.cause else { return false };
-        match gate.at.kind {
-            "limiter" => true,
-            "limit" => w.limit(gate.at.name()).is_some_and(|limit| *limit.stated().waits() == Some(false)),
-            _ => false,
-        }
+        matches!(gate.kind, GateKind::Limiter | GateKind::Resource { rejects: true })
+    }
+
+    /// Whether it is full only by chance, and the requests that find it so may wait.
+    pub(super) fn may_only_delay(&self) -> bool {
+        self.is_chance && matches!(self.cause, Cause::Gate { gate, .. } if gate.may_queue())
+    }
+
+    /// Whether it is a resource that all requests of its part share.
+    pub fn is_shared_resource(&self) -> bool {
+        let Cause::Gate { gate, .. } = self.cause else { return false };
+        self.edge.is_none() && matches!(gate.kind, GateKind::Resource { .. })
     }
 
     /// Whether calls that wait fill it, and so hold up requests that would succeed.
@@ -167,16 +176,21 @@ impl Limit {
         if let Cause::Gate { gate, .. } = self.cause { Some(gate.at) } else { None }
     }
 
+    /// The size of its gate, on all instances that are left.
+    pub fn supply(&self) -> Option<f64> {
+        if let Cause::Gate { passage, .. } = self.cause { Some(passage.supply) } else { None }
+    }
+
     /// The call whose waits fill it.
     pub fn waiting_call<'a>(&self, w: &'a System<'a>) -> Option<CallView<'a>> {
         let Cause::Gate { stall: Some(stall), .. } = self.cause else { return None };
         call_of(w, stall.edge)
     }
 
-    /// The slots that those calls need.
-    pub fn held_by_stall(&self) -> f64 {
+    /// The slots that those calls need if none waits for longer than some time.
+    pub fn held_by_stall(&self, longest_ms: f64) -> f64 {
         match self.cause {
-            Cause::Gate { per_s, stall: Some(stall), .. } => per_s * stall.share * stall.ms / 1000.0,
+            Cause::Gate { per_s, stall: Some(stall), .. } => per_s * stall.share * stall.ms.min(longest_ms) / 1000.0,
             _ => 0.0,
         }
     }
@@ -191,6 +205,27 @@ impl Limit {
         let text = self.arithmetic(w, awaited);
         let Some((part, utilisation)) = self.behind else { return text };
         phrase!("{} runs at {} of its capacity, so {text}", w.network().parts[part].name(), whole_percent(utilisation))
+    }
+
+    /// Its need and its supply alone, for a list of several limits.
+    pub fn in_brief(&self, w: &System<'_>) -> Phrase {
+        let id = w.network().parts[self.part].name();
+        match self.cause {
+            Cause::Capacity { utilisation, .. } => phrase!("{id} is at {} of its capacity", whole_percent(utilisation)),
+            Cause::Gate { gate, passage, .. } if gate.counts_time() && passage.need.is_finite() => {
+                let owner = match self.edge.and_then(|edge| callee_of(w, edge)) {
+                    Some(callee) => phrase!("the pool of {id} for {}", callee.name()),
+                    None => Phrase::of(id),
+                };
+                let (noun, supply) = (gate.noun, amount(passage.supply));
+                if self.is_chance {
+                    phrase!("{} find none of the {supply} {noun} of {owner} free", whole_percent(self.lost))
+                } else {
+                    phrase!("{owner} needs {} {noun} and has {supply}", amount(passage.need.ceil()))
+                }
+            }
+            _ => self.text(w),
+        }
     }
 
     fn arithmetic(&self, w: &System<'_>, awaited: Option<&Name>) -> Phrase {
@@ -229,7 +264,7 @@ impl Limit {
                     Some(edge) => (phrase!("{id} calls {} at {}", to(edge), per_s(rate)), Phrase::from("the pool")),
                     None => (phrase!("{id} gets {}", per_s(rate)), Phrase::of(id)),
                 };
-                let (noun, limit) = (gate.noun, if gate.at.kind == "limiter" { "limiter" } else { "quota" });
+                let (noun, limit) = (gate.noun, if gate.kind == GateKind::Limiter { "limiter" } else { "quota" });
                 let stall = stall.filter(|stall| stall.edge != usize::MAX && !self.is_chance);
                 let has_other_work =
                     stall.is_some_and(|stall| need.ceil() > (rate * stall.share * stall.ms / 1000.0).ceil());
@@ -367,6 +402,7 @@ impl Limit {
             lacks: self.lacks(),
             overuse,
             is_outage,
+            is_hidden: false,
             trace: t,
         }
     }

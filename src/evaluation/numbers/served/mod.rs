@@ -23,7 +23,7 @@ mod writes;
 
 pub(crate) use causes::{Culprit, Lacking};
 pub(crate) use fields::unread;
-pub(crate) use gate::{Gate, Unit, busy_for, slots_for};
+pub(crate) use gate::{Gate, GateKind, Unit, busy_for, slots_for};
 pub(crate) use interruption::{misdirected, misdirected_below, rediscovery, steering_ms, unnoticed_ms};
 pub(crate) use limit::{Cause, Harm, Limit, load_inputs};
 pub(crate) use model::Model;
@@ -33,12 +33,15 @@ pub(crate) use stores::{
     spread_reads, workloads_of,
 };
 pub(crate) use walk::Demand;
-pub(crate) use world::{Slowdown, World};
+pub(crate) use world::{Scope, Slowdown, World};
 
 use super::prelude::*;
 
 /// The share of requests that may fail by chance, in a queue or at a full pool, before users are said to notice.
 pub(crate) const BY_CHANCE: f64 = 0.04;
+
+/// From this utilisation on, a queue has no usual length.
+pub(crate) const SATURATED: f64 = 0.99;
 
 /// The result for the requests of one workload.
 #[derive(Debug, Clone, Copy, PartialEq)]

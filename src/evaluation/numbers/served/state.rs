@@ -99,7 +99,7 @@ pub(super) const HEALTHY: Condition = Condition {
 /// The places and the number of machines that a part loses, and the partition that it is in.
 pub(crate) fn losses<'a>(world: &'a World, part: &FieldRef) -> (Vec<Part>, u64, Option<&'a Event>) {
     let (mut places, mut machines, mut cut) = (Vec::new(), 0, None);
-    for (event, _) in world.events.iter().filter(|(_, struck)| struck.as_ref().is_none_or(|all| all.contains(part))) {
+    for (event, _) in world.events.iter().filter(|(_, scope)| scope.has(part)) {
         match event {
             Event::Places(lost) => places.extend_from_slice(lost),
             Event::Machines(lost) => machines += lost,

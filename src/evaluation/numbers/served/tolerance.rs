@@ -42,6 +42,8 @@ pub(crate) struct Tolerance {
     least_good: Option<(f64, Option<Id>)>,
     /// The queues in which messages wait.
     backlogs: indexmap::IndexSet<Phrase>,
+    /// The time within which lost instances have to be taken out, where the brief does not state it, ms.
+    detection_ms: Option<f64>,
     /// Whether the brief has a part that the failure affects.
     pub has_parts: bool,
 }
@@ -75,7 +77,11 @@ impl Tolerance {
             .accepted_pause
             .as_ref()
             .map_or_else(Phrase::new, |(words, _)| phrase!("; {words}, which its RTO allows"));
-        phrase!("{}, {facts}{reads}{pause}", self.worlds)
+        let detection = match self.detection_ms {
+            Some(ms) => phrase!("; traffic has to leave lost instances within {}", show_ms(ms)),
+            None => Phrase::new(),
+        };
+        phrase!("{}, {facts}{detection}{reads}{pause}", self.worlds)
     }
 
     pub(super) fn keep_fewest(&mut self, id: Id, left: u64, all: u64) {
@@ -87,6 +93,9 @@ impl Tolerance {
 
 /// A degraded service answers at least this share of its peak.
 const LEAST_GOODPUT: f64 = 0.05;
+
+/// With more parts, the waits of all their lost instances count together.
+const MOST_TRIED_ALONE: usize = 60;
 
 /// The result of a tolerated failure; `None` for a mode that has no worlds.
 pub(crate) fn tolerance<'a>(failure: &FailureView<'a>) -> Option<&'a Tolerance> {
@@ -106,8 +115,8 @@ pub(crate) fn demotion(w: &System<'_>, part: usize) -> Phrase {
 pub(super) struct Trial<'a> {
     pub failure: &'a FailureView<'a>,
     pub is_degraded: bool,
-    /// Whether the world at hand is only one reading of the brief.
-    is_one_reading: bool,
+    /// The condition of the world at hand, if that is only one reading of the brief.
+    reading: Option<&'static str>,
     pub out: Tolerance,
     /// The place of each part in the harms.
     harmed: foldhash::HashMap<FieldRef, usize>,
@@ -121,14 +130,14 @@ fn judged(failure: &FailureView<'_>) -> Option<Tolerance> {
     let mut trial = Trial {
         failure,
         is_degraded,
-        is_one_reading: false,
+        reading: None,
         out: Tolerance { worlds: words, ..out },
         harmed: foldhash::HashMap::default(),
     };
     for world in &worlds {
         let result = served(w, world);
-        trial.is_one_reading = world.is_one_reading;
-        trial.limits(world, &result);
+        trial.reading = world.is_one_reading.then_some("the machines that fail with it are elsewhere");
+        trial.limits_by_part(world, &result);
         trial.services(world, &result);
         trial.dependencies(world, &result);
         trial.demoted(world, &result);
@@ -160,10 +169,10 @@ fn judged(failure: &FailureView<'_>) -> Option<Tolerance> {
         trial.out.least_good =
             trial.out.least_good.into_iter().chain(least).min_by(|a, b| a.0.total_cmp(&b.0).then(a.1.cmp(&b.1)));
     }
-    trial.is_one_reading = false;
+    trial.reading = None;
     trial.brokers_and_locks(&worlds);
     let mut out = trial.out;
-    out.harms.order_by_key(|harm| (!harm.trace.is_proven(), harm.lacks));
+    out.harms.order_by_key(|harm| (!harm.trace.is_proven(), harm.is_hidden, harm.lacks));
     if let Some(field) = unread(w, &|part| Model::of(w).is_needed[part]) {
         out.uncovered.get_or_insert_with(|| phrase!("its calculation leaves out {field}"));
     }
@@ -180,8 +189,8 @@ impl Trial<'_> {
 
     /// Keeps one harm for each part: the first that is proven, else the first.
     pub fn add(&mut self, mut harm: Harm) {
-        if self.is_one_reading {
-            let text = phrase!("if the machines that fail with it are elsewhere: {}", harm.text);
+        if let Some(reading) = self.reading {
+            let text = phrase!("if {reading}: {}", harm.text);
             self.out.uncovered.get_or_insert(text);
             return;
         }
@@ -207,13 +216,33 @@ impl Trial<'_> {
             }
             _ => {}
         }
-        let rank = |harm: &Harm| (!harm.trace.is_proven(), !harm.is_outage, harm.lacks);
+        let rank = |harm: &Harm| (!harm.trace.is_proven(), !harm.is_outage, harm.is_hidden, harm.lacks);
         let place = *self.harmed.entry(harm.at).or_insert(self.out.harms.len());
         match self.out.harms.get_mut(place) {
             Some(known) if rank(&harm) < rank(known) => *known = harm,
             Some(_) => {}
             None => self.out.harms.push(harm),
         }
+    }
+
+    /// The brief does not say that one machine holds instances of several parts. Their losses add up only through waits
+    /// and retries, so the limits of those are judged for each part alone, as in the table of failures.
+    fn limits_by_part(&mut self, world: &World, result: &Served) {
+        let w = self.failure.system();
+        let parts = &w.network().parts;
+        let mut alone = Vec::new();
+        if parts.len() <= MOST_TRIED_ALONE && result.deciding().into_iter().any(Limit::can_follow) {
+            alone.extend(parts.iter().filter_map(|part| world.machines_of(*part)));
+        }
+        if alone.len() < 2 {
+            return self.limits(world, result);
+        }
+        for own in &alone {
+            self.limits(own, &served(w, own));
+        }
+        let reading = self.reading.replace("services share machines");
+        self.limits(world, result);
+        self.reading = reading;
     }
 
     fn limits(&mut self, world: &World, result: &Served) {
@@ -242,14 +271,17 @@ impl Trial<'_> {
                     .zip(&model.is_needed)
                     .all(|(own, is_needed)| own.is_working() || !is_needed)
         };
+        let fatal = result.fatal_parts(w);
         for limit in &result.causes(w, world) {
+            // Users see only the lost part; this limit is what they would meet next.
+            let is_hidden = !fatal.is_empty() && limit.lacks() != Lacking::Availability && result.are_all_doomed(w);
             // A degraded service may fail the requests that need a failed part, and those that it rejects to serve others.
             let helps = limit.is_controlled() && !(limit.is_full_pool() && serves_none(limit.part) || starves(limit));
             let is_expected = world.names(&parts[limit.part]) || limit.is_chance || helps;
             let is_known = || {
-                self.harmed
-                    .get(&parts[limit.part])
-                    .is_some_and(|place| self.out.harms[*place].is_outage && self.out.harms[*place].trace.is_proven())
+                let Some(place) = self.harmed.get(&parts[limit.part]) else { return false };
+                let known = &self.out.harms[*place];
+                known.is_outage && known.trace.is_proven() && (is_hidden || !known.is_hidden)
             };
             if !limit.is_of_load() && !matches!(limit.cause, Cause::Stopped(_)) && is_usual(limit) {
                 self.out.uncovered.get_or_insert_with(|| phrase!("even without a failure, {}", limit.text(w)));
@@ -257,13 +289,16 @@ impl Trial<'_> {
                 let (mut harm, text) = (limit.harm(w, world), limit.text(w));
                 if healthy(w).deciding().iter().any(|own| own.part == limit.part && own.text(w) == text) {
                     harm.text = phrase!("even without a failure, {text}");
+                } else if is_hidden {
+                    let lost = fatal.iter().map(|part| parts[*part].name()).collect::<indexmap::IndexSet<_>>();
+                    harm.text = phrase!("even if {} went on {}, {text}", Phrase::listed(lost, 3), world.opening());
                 } else if limit.is_of_load()
                     && let Some((_, cache)) =
                         behind_lost_caches(w, world, &result.state).iter().find(|(at, _)| *at == harm.at)
                 {
                     harm.text += &phrase!(" (the cache {cache} is lost too)");
                 }
-                self.add(harm);
+                self.add(Harm { is_hidden, ..harm });
             }
         }
         for (_, field) in result.doubts.iter().filter(|(part, _)| model.is_needed[*part]) {
@@ -344,7 +379,11 @@ impl Trial<'_> {
             Or::A(time) => Some(time.get()),
             Or::B(_) => Some(f64::INFINITY),
         });
-        if detect + steering <= accepted.reduce(f64::min).unwrap_or(0.0).max(unnoticed_ms(w, &s.at)) {
+        let allowed = accepted.reduce(f64::min).unwrap_or(0.0).max(unnoticed_ms(w, &s.at));
+        if detect + steering <= allowed {
+            if self.failure.stated().detect().is_none() && allowed.is_finite() {
+                self.out.detection_ms = Some(self.out.detection_ms.map_or(allowed, |known| known.min(allowed)));
+            }
             return;
         }
         let (share, time) = (whole_percent(lost), show_ms(detect + steering));
@@ -354,7 +393,16 @@ impl Trial<'_> {
         } else {
             self.failure.at.field("detect")
         };
-        self.add(Harm { at: s.at, text, field, lacks: Lacking::Failover, overuse: None, is_outage: false, trace });
+        self.add(Harm {
+            at: s.at,
+            text,
+            field,
+            lacks: Lacking::Failover,
+            overuse: None,
+            is_outage: false,
+            is_hidden: false,
+            trace,
+        });
     }
 
     /// The callers of the parts that are down or slow.
@@ -401,6 +449,7 @@ impl Trial<'_> {
                     lacks: Lacking::Availability,
                     overuse: None,
                     is_outage: false,
+                    is_hidden: false,
                     trace,
                 });
             }
@@ -426,6 +475,7 @@ impl Trial<'_> {
                 lacks: Lacking::Availability,
                 overuse: None,
                 is_outage: true,
+                is_hidden: false,
                 trace: Provenance::new(),
             });
         }
@@ -471,7 +521,16 @@ impl Trial<'_> {
         let (end, after) = (if field.field == "bound" { "is full" } else { "drops messages" }, show_ms(bridged));
         let text =
             phrase!("{}, {} {end} after {after}, and the failure lasts {}", world.opening(), q.id, show_ms(outage));
-        self.add(Harm { at: q.at, text, field, lacks: Lacking::Time, overuse: None, is_outage: true, trace });
+        self.add(Harm {
+            at: q.at,
+            text,
+            field,
+            lacks: Lacking::Time,
+            overuse: None,
+            is_outage: true,
+            is_hidden: false,
+            trace,
+        });
     }
 
     /// The replicas of brokers and locks are those of their datasets, which only a failure without a scope leaves open.

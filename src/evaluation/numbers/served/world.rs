@@ -8,6 +8,8 @@ use crate::evaluation::numbers::prelude::*;
 const USUAL_OVERLOAD: f64 = 2.0;
 /// The most worlds of one failure.
 const MOST_WORLDS: usize = 500;
+/// More caches than these lose their machines together, and not one by one.
+const MOST_CACHES: usize = 12;
 /// The most dependencies that are tried one by one for a failure without a scope.
 const MOST_DEPENDENCIES: usize = 100;
 
@@ -20,11 +22,36 @@ pub(crate) enum Slowdown {
     Hang,
 }
 
+/// The parts that an event strikes.
+#[derive(Debug, Clone)]
+pub(crate) enum Scope {
+    Only(Vec<FieldRef>),
+    Except(Vec<FieldRef>),
+}
+
+impl Scope {
+    const ALL: Self = Self::Except(Vec::new());
+
+    pub fn has(&self, part: &FieldRef) -> bool {
+        match self {
+            Self::Only(parts) => parts.contains(part),
+            Self::Except(parts) => !parts.contains(part),
+        }
+    }
+
+    fn without(&self, spared: &[FieldRef]) -> Self {
+        match self {
+            Self::Only(parts) => Self::Only(parts.iter().copied().filter(|part| !spared.contains(part)).collect_vec()),
+            Self::Except(parts) => Self::Except([parts, spared].concat()),
+        }
+    }
+}
+
 /// The system with some parts gone, slow, cut off or more loaded.
 #[derive(Debug, Clone)]
 pub(crate) struct World {
-    /// Lost machines and places, and partitions; each with the parts that it strikes, unless those are all.
-    pub events: Vec<(Event, Option<Vec<FieldRef>>)>,
+    /// Lost machines and places, and partitions.
+    pub events: Vec<(Event, Scope)>,
     /// Parts that refuse every call.
     pub down: Vec<FieldRef>,
     pub slow: Vec<(FieldRef, Slowdown)>,
@@ -42,7 +69,17 @@ impl Default for World {
 
 impl World {
     pub fn after(event: Event) -> Self {
-        Self { events: vec![(event, None)], ..Self::default() }
+        Self { events: vec![(event, Scope::ALL)], ..Self::default() }
+    }
+
+    pub fn within(event: Event, scope: Scope) -> Self {
+        Self { events: vec![(event, scope)], ..Self::default() }
+    }
+
+    /// The same loss of machines for one part alone, if that is all that happens and the part is struck.
+    pub fn machines_of(&self, part: FieldRef) -> Option<Self> {
+        let [(event @ Event::Machines(_), scope)] = &self.events[..] else { return None };
+        scope.has(&part).then(|| Self { events: vec![(event.clone(), Scope::Only(vec![part]))], ..self.clone() })
     }
 
     /// Both at once.
@@ -124,12 +161,10 @@ impl World {
         let each = |world: &dyn Fn(FieldRef) -> Self, t: &mut Provenance| {
             Self::together(&dependencies_of(failure, t).into_iter().map(world).collect_vec(), together)
         };
-        let struck = failure
-            .stated()
-            .scope()
-            .as_ref()
-            .map(|_| w.network().parts.iter().copied().filter(|at| failure.strikes(at)).collect_vec());
-        let after = |event| Self { events: vec![(event, struck.clone())], ..Self::default() };
+        let scope = match failure.stated().scope() {
+            Some(_) => Scope::Only(w.network().parts.iter().copied().filter(|at| failure.strikes(at)).collect_vec()),
+            None => Scope::ALL,
+        };
         let worlds: Vec<Self> = match (*failure.stated().mode())? {
             FailureMode::Overload => vec![Self { load: factor.unwrap_or(USUAL_OVERLOAD), ..Self::default() }],
             FailureMode::DepDown => each(&|part| Self { down: vec![part], ..Self::default() }, t)?,
@@ -137,19 +172,35 @@ impl World {
             // For its callers, a process that pauses for long is a lost one.
             FailureMode::ProcessPause => {
                 failure.length(None).filter(|(ms, ..)| *ms > NOTICED_MS)?;
-                vec![after(Event::Machines(together as u64))]
+                Self::cases_of(w, Event::Machines(together as u64), &scope)
             }
             _ => {
                 let (events, words) = events(failure, t)?;
-                return Some((events.into_iter().map(after).collect_vec(), words));
+                let worlds = events.into_iter().flat_map(|event| Self::cases_of(w, event, &scope));
+                return Some((worlds.collect_vec(), words));
             }
         };
         let words = match &worlds[..] {
             [only] => only.opening(),
+            [first, ..] if !first.events.is_empty() => first.opening(),
             _ if together > 1 => phrase!("while any {together} dependencies fail"),
             _ => phrase!("while any one dependency fails"),
         };
         Some((worlds, words))
+    }
+
+    /// One world stands for the loss of a machine of any part, so that a large system takes a single walk. A cache is
+    /// lost by itself, because its misses would add to the load of the parts that have fewer instances.
+    fn cases_of(w: &System<'_>, event: Event, scope: &Scope) -> Vec<Self> {
+        let mut caches = Vec::new();
+        if matches!(event, Event::Machines(_)) {
+            caches.extend(w.datasets().filter(|d| d.is_cache() && scope.has(&d.at)).map(|d| d.at));
+        }
+        let mut worlds = vec![Self::within(event.clone(), scope.without(&caches))];
+        for lost in caches.chunks(if caches.len() > MOST_CACHES { caches.len() } else { 1 }) {
+            worlds.push(Self::within(event.clone(), Scope::Only(lost.to_vec())));
+        }
+        worlds
     }
 
     /// Each choice of so many worlds at once; `None` where those are too many.

@@ -98,6 +98,7 @@ pub(super) fn judge(d: &DatasetView<'_>, world: &World, outcome: &Outcome, event
         lacks: if outcome.writes == Writes::AfterFailover { Lacking::Failover } else { Lacking::Availability },
         overuse: None,
         is_outage,
+        is_hidden: false,
         trace: t,
     });
 }

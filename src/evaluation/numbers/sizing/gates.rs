@@ -7,7 +7,7 @@ use super::row::{Occupancy, Relief, Resource, Row, Weight};
 use crate::evaluation::numbers::distance::{mean_trip_ms, trips_of};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::tolerance::tolerance;
-use crate::evaluation::numbers::served::{BY_CHANCE, Gate, Unit, busy_for, losses, slots_for, spread_reads};
+use crate::evaluation::numbers::served::{BY_CHANCE, Gate, GateKind, Unit, busy_for, losses, slots_for, spread_reads};
 use crate::model::system::consumers::Bottleneck;
 use crate::model::system::gates::Copies;
 use crate::model::system::load::exceeds;
@@ -56,8 +56,14 @@ pub(super) fn of_service(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) ->
         };
         // Partitions move to the instances that are left, while workers are lost with theirs.
         let copies = if by == Bottleneck::Consumers && size >= instances { instances } else { 1.0 };
-        let gate =
-            Gate { at, size: size / copies, unit, copies: Copies { least: copies, most: copies, open: None }, noun };
+        let gate = Gate {
+            kind: GateKind::Resource { rejects: false },
+            at,
+            size: size / copies,
+            unit,
+            copies: Copies { least: copies, most: copies, open: None },
+            noun,
+        };
         all.push(guard(None, gate, workers.is_some()));
     }
     for edge in cases.w.network().leaving(part) {
@@ -117,7 +123,7 @@ impl Guard<'_> {
         // A degraded service may reject an overload and the requests that wait for a failed part, but not its usual load.
         let may_fail = is_stalled || case.world.load > 1.0 || cases.model.sheds(self.part);
         let is_deliberate =
-            case.kind == Kind::Degraded && may_fail || case.allows_rejection() && self.gate.at.kind == "limiter";
+            case.kind == Kind::Degraded && may_fail || case.allows_rejection() && self.gate.kind == GateKind::Limiter;
         // A queue holds back the messages that its consumers cannot take.
         if is_deliberate && !is_consumer || is_consumer && (case.world.load > 1.0 || !case.world.slow.is_empty()) {
             return None;
@@ -317,7 +323,7 @@ impl Guard<'_> {
         let network = cases.w.network();
         let callee = self.edge.and_then(|edge| network.parts[network.edges[edge].to].id);
         let noun = match self.gate.unit {
-            _ if self.gate.at.kind == "limiter" => "limiter",
+            _ if self.gate.kind == GateKind::Limiter => "limiter",
             Unit::PerSecond => "quota",
             Unit::Pool if callee.is_some() => "pool",
             _ => self.gate.noun,

@@ -58,16 +58,19 @@ fn report(rule: &'static Rule, w: &System<'_>, c: &CallView<'_>, limit: &Limit, 
         // Otherwise a number of calls would be taken for all that the callee gets.
         let is_direct = w.calls_to(callee.id).all(|call| call.caller().is_some_and(|caller| caller.at == harm.at));
         let arithmetic = limit.text_for(w, if is_direct { None } else { Some(callee.at.name()) });
-        let effect = if limit.rejects(w) { "it rejects requests" } else { "all its requests wait" };
+        let effect = if limit.rejects() { "it rejects requests" } else { "all its requests wait" };
         let text = phrase!("{arithmetic}, so at the peak {effect} after {}", show_ms(after));
         let mut finding =
             finding.says(text).fields(["timeout"]).because(harm.field).condition("calls wait for a free connection");
         if let Some(shorter) = by_threads(w, c).filter(|shorter| shorter.get() < timeout.get()) {
-            let held = (limit.held_by_stall() * shorter.get() / timeout.get()).ceil();
+            let held = limit.held_by_stall(shorter.get() * f64::from(c.attempts_made())).ceil();
             let risk = if c.is_optional() { "" } else { ", but one that timed out may still succeed" };
-            finding = finding
-                .set(0, format!("lower the timeout to {shorter}"), "timeout", shorter.to_string())
-                .at_price(format!("the calls then hold {held} threads{risk}"));
+            // A timeout that still lets the calls take every thread is no fix.
+            if limit.supply().is_some_and(|threads| held < threads) {
+                finding = finding
+                    .set(0, format!("lower the timeout to {shorter}"), "timeout", shorter.to_string())
+                    .at_price(format!("the calls then hold {held} threads{risk}"));
+            }
         }
         let or_queue = if c.is_optional() { "" } else { ", or move them behind a queue" };
         finding.advise(phrase!("limit the concurrent calls to {} and reject the others{or_queue}", callee.id))

@@ -47,7 +47,9 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         if busy <= 0.0 || servers > f64::from(MAX_SERVERS) {
             continue;
         }
-        let mut arrivals = load;
+        // A whole number of servers has another capacity than the stated one, so the utilisation is kept.
+        let per_server = 1000.0 / busy;
+        let mut arrivals = load * servers * per_server / capacity;
         if let Some(stated) = *s.stated().util_peak() {
             t.take(s.util_peak());
             arrivals = stated.get() * servers * 1000.0 / busy;
@@ -77,6 +79,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let entry = w.graph.reach.get(*place).and_then(|reach| reach.entry) == w.graph.index.get(s.id).copied();
         let needed = entry || !w.calls_to(s.id).all(optional) && !exceeds(all, load);
         out.report_at(error_if(needed), rule, &[&s.at], t, |finding| {
+            let stated_arrivals = arrivals * capacity / (servers * per_server);
             let rho = arrivals * busy / 1000.0 / servers;
             let finding = finding
                 .about(phrase!(
@@ -90,7 +93,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 .fields(["capacity"])
                 .condition(phrase!(
                     "{} arrive at the peak and {} allows less than {}",
-                    per_s(arrivals),
+                    per_s(stated_arrivals),
                     slo.id,
                     show_ms(time)
                 ))
@@ -118,7 +121,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                     None => finding,
                 }
             } else {
-                match (servers as u32 + 1..servers as u32 * 2 + 64).find(|c| fits(arrivals, *c)) {
+                match (servers as u32 + 1..servers as u32 * 2 + 64).find(|c| fits(stated_arrivals, *c)) {
                     Some(c) => {
                         let need = per_s_at_least(f64::from(c) * 1000.0 / busy);
                         let words = format!("use {c} servers instead of {servers:.0}: {need}");

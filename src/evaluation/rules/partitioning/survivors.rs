@@ -178,8 +178,10 @@ fn check_service(
         // Partitions seldom divide evenly among the instances.
         let mean = if s.most_readers().is_some() && worst.after.is_finite() { "on average, " } else { "" };
         let mut text = format!("{mean}{}", worst.describe(now, is_known));
-        // The goals of those failures cite this finding too.
-        for other in found.iter().filter(|other| other.unit != worst.unit && other.severity() == Severity::Error) {
+        // The goals and the rows of those failures cite this finding too.
+        let is_cited =
+            |other: &Loss| other.severity() == Severity::Error || other.promised && other.after >= served::SATURATED;
+        for other in found.iter().filter(|other| other.unit != worst.unit && is_cited(other)) {
             text += &format!(". Also, {mean}{}", other.describe(now, is_known));
         }
         let mut finding = finding.about(text).fields(["util_peak"]);

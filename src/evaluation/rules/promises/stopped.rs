@@ -12,24 +12,14 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for failure in w.failures() {
         harms.extend(tolerance(&failure).iter().flat_map(|found| &found.harms).map(|harm| (failure.clone(), harm)));
     }
+    let harms = harms.iter().filter(|own| !is_reported(rule, own, &harms, out));
+    let mut harms = harms.cloned().collect_vec();
     // One finding for each part: that of its most certain harm, in the smallest failure that does it.
-    harms.order_by_key(|(failure, harm)| {
-        (!harm.trace.is_proven(), !harm.is_outage, failure.stated().mode().map(PromiseKind::of_failure))
-    });
+    harms.order_by_key(|(failure, harm)| (!harm.trace.is_proven(), !harm.is_outage, harm.is_hidden, size(failure)));
     let mut reported = foldhash::HashSet::default();
     for first @ (failure, harm) in &harms {
-        let Some(kind) = failure.stated().mode().map(PromiseKind::of_failure) else { continue };
-        let grade = if harm.trace.is_proven() { Grade::Warning } else { Grade::Open };
-        // A part that one lost machine stops does not survive a larger loss either, and one that is overloaded, none.
-        let mut causes = vec![kind, PromiseKind::Load];
-        let is_milder = |(other, own): &(FailureView<'_>, &Harm)| {
-            let is_of_machine = other.stated().mode().map(PromiseKind::of_failure) == Some(PromiseKind::MachineLoss);
-            is_of_machine && own.at == harm.at && own.lacks > harm.lacks
-        };
-        if !harms.iter().any(is_milder) {
-            causes.push(PromiseKind::MachineLoss);
-        }
-        if out.has_reported(rule, &causes, grade, &|at| *at == harm.at) || !reported.insert(harm.at) {
+        let Some(kind) = size(failure) else { continue };
+        if !reported.insert(harm.at) {
             continue;
         }
         let mut t = harm.trace.clone();
@@ -80,9 +70,33 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     }
 }
 
+fn size(failure: &FailureView<'_>) -> Option<PromiseKind> {
+    failure.stated().mode().map(PromiseKind::of_failure)
+}
+
+/// Whether an earlier rule has reported the cause of a harm.
+fn is_reported(rule: &Rule, own: &(FailureView<'_>, &Harm), all: &[(FailureView<'_>, &Harm)], out: &Out<'_>) -> bool {
+    let (failure, harm) = own;
+    // A part that one lost machine stops does not survive a larger loss either, and one that is overloaded, none.
+    let mut kinds = vec![PromiseKind::Load];
+    kinds.extend(size(failure));
+    let is_milder = |(other, milder): &(FailureView<'_>, &Harm)| {
+        milder.at == harm.at && milder.lacks > harm.lacks && size(other) == Some(PromiseKind::MachineLoss)
+    };
+    if !all.iter().any(is_milder) {
+        kinds.push(PromiseKind::MachineLoss);
+    }
+    let least = if harm.trace.is_proven() { Grade::Warning } else { Grade::Open };
+    out.so_far(rule).any(|finding| {
+        finding.grade() <= least
+            && finding.at().contains(&harm.at)
+            && finding.rule().breaks.iter().any(|kind| kinds.contains(kind))
+            && finding.rule().topic.explains(harm.lacks)
+    })
+}
+
 /// The proven harms to the same part that have another cause or need only a smaller failure, as further sentences.
 fn further(first: &(FailureView<'_>, &Harm), all: &[(FailureView<'_>, &Harm)]) -> Phrase {
-    let size = |failure: &FailureView<'_>| failure.stated().mode().map(PromiseKind::of_failure);
     let mut told = vec![(first.1.lacks, size(&first.0))];
     let mut text = Phrase::new();
     for (failure, harm) in all {

@@ -3,12 +3,9 @@
 use super::{Overload, Walk};
 use crate::evaluation::numbers::served::gate::Unit;
 use crate::evaluation::numbers::served::limit::{Cause, Limit};
-use crate::evaluation::numbers::served::{BY_CHANCE, Lacking};
+use crate::evaluation::numbers::served::{BY_CHANCE, Lacking, SATURATED};
 use crate::model::system::callees::EdgeKind;
 use crate::model::system::load::exceeds;
-
-/// From this utilisation on, a queue has no usual length.
-const SATURATED: f64 = 0.99;
 
 impl Walk<'_> {
     /// The pool of an edge that users need, if it is too small for calls which all end after `ms`.

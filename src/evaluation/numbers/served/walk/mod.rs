@@ -74,6 +74,8 @@ struct Walk<'a> {
     load: f64,
     healthy: Option<&'a Served>,
     overload: Overload,
+    /// Whether a request that finds no free thread by chance waits for one, where the brief leaves that open.
+    waits_for_slots: bool,
     /// The rates of a walk in which only limiters hold requests back.
     unlimited: Option<Rates>,
     stations: Vec<Station>,
@@ -93,9 +95,10 @@ pub(super) fn walk(model: &Model, state: State, load: f64, healthy: Option<&Serv
     // The queue of an overloaded part fills the threads in front of it, which then keep that queue short.
     let has_threads = is_overloaded && model.parts.iter().flat_map(|part| &part.gates).any(Gate::counts_time);
     let is_saturated = out.limits.iter().any(Limit::is_saturation);
-    if has_collapsed || has_threads || is_saturated {
+    let may_wait = out.deciding().into_iter().any(Limit::may_only_delay);
+    if has_collapsed || has_threads || is_saturated || may_wait {
         let overload = if has_threads || is_saturated { Overload::Rejects } else { Overload::Queues };
-        let mild = walk_once(model, &state, load, healthy, overload);
+        let (mild, _) = Walk { waits_for_slots: may_wait, ..Walk::new(model, &state, load, healthy, overload) }.run();
         for (own, mild) in out.requests.iter_mut().zip(mild.requests) {
             own.good = own.good.max(mild.good);
         }
@@ -123,6 +126,7 @@ impl<'a> Walk<'a> {
             load,
             healthy,
             overload,
+            waits_for_slots: false,
             unlimited: None,
             stations: vec![Station { good: 1.0, running: 1.0, ..Station::default() }; parts],
             traffic: vec![Traffic::default(); edges],
@@ -204,7 +208,10 @@ impl<'a> Walk<'a> {
     fn pass(&mut self, gate: &Gate, part: usize, edge: Option<usize>, per_s: f64, ms: f64) -> Passage {
         let station = self.stations[part];
         let left = if gate.is_measured() { self.state.conditions[part].left } else { station.running };
-        let passage = gate.pass(per_s, ms, left / self.model.imbalance(part), self.growth(part, per_s));
+        let mut passage = gate.pass(per_s, ms, left / self.model.imbalance(part), self.growth(part, per_s));
+        if self.waits_for_slots && gate.may_queue() && passage.need <= passage.supply {
+            passage.share = 1.0;
+        }
         self.out.doubts.extend(gate.doubt(&passage).map(|field| (part, field)));
         let stall = Some(station.stall).filter(|stall| {
             edge.is_none() && gate.counts_time() && stall.share > 0.0 && 2.0 * stall.share * stall.ms >= ms

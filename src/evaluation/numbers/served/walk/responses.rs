@@ -72,7 +72,8 @@ impl Walk<'_> {
                 has_grown |= grown;
                 if link.edge.kind == EdgeKind::Waits {
                     let made = used.warm.max((used.warm * part.batch.max(link.batch)).min(1.0));
-                    let called = if made < 1.0 { called.stalled_throughout() } else { called };
+                    let is_given_up = called.stall.good <= 0.0;
+                    let called = if made < 1.0 || is_given_up { called.stalled_throughout() } else { called };
                     reply.add_call(
                         &called,
                         edge,
