@@ -191,6 +191,7 @@ pub(crate) fn risks<'f>(
             place += 1;
         }
     }
+    replace_rival_fixes(brief, &mut risks, &trial);
     merge_twins(&mut risks);
     for risk in &mut risks {
         for (place, finding) in risk.findings.iter().enumerate() {
@@ -198,6 +199,29 @@ pub(crate) fn risks<'f>(
         }
     }
     risks
+}
+
+/// Two fixes must not give one field two values, so the later one yields to another fix of its risk. One that is not
+/// enough always yields: it has lost its edits, but its words still name the value.
+fn replace_rival_fixes(brief: &Brief, risks: &mut [Risk], trial: &Recommender<'_>) {
+    for place in 0..risks.len() {
+        let Some(own) = &risks[place].fix else { continue };
+        let is_advice = own.edits.is_empty();
+        let stronger = if is_advice { &risks[..] } else { &risks[..place] };
+        let is_rival =
+            |fix: &Fix| stronger.iter().filter_map(|risk| risk.fix.as_ref()).any(|other| conflict(fix, other));
+        let lead = risks[place].lead();
+        if !(is_rival(own) || is_advice && lead.fixes.iter().any(is_rival)) {
+            continue;
+        }
+        let mut lead = lead.clone();
+        lead.fixes.retain(|fix| !is_rival(fix) && !is_rejected(brief, fix));
+        if place > most_trials(brief) {
+            risks[place].fix = lead.fixes.first().cloned();
+        } else {
+            risks[place].fix = trial.fix(&lead);
+        }
+    }
 }
 
 /// A check that is broken with and without the changes is one risk.

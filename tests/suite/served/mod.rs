@@ -3,6 +3,7 @@
 mod availability;
 mod causes;
 mod conditions;
+mod fixes;
 mod full_parts;
 pub mod generated;
 mod interruptions;

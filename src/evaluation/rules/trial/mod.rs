@@ -3,6 +3,7 @@
 
 pub(crate) mod batch;
 pub(crate) mod recommend;
+mod standing;
 pub(super) mod variant;
 
 use std::borrow::Cow;
@@ -18,6 +19,7 @@ use crate::model::brief::{Brief, Date, Edit};
 use crate::model::system::System;
 use crate::model::system::resolved::Simulates;
 use crate::order::Order;
+use standing::Standing;
 use variant::{Method, try_change};
 
 use crate::collect::CollectVec;
@@ -40,6 +42,21 @@ pub struct Trial<'a> {
     is_hurried: bool,
     /// The number of problems whose fixes are simulated.
     simulated: OnceLock<usize>,
+    standing: OnceLock<Standing>,
+}
+
+/// The results of a brief with the edits of a fix.
+struct After {
+    findings: FindingSummaries,
+    standing: Standing,
+    /// Whether a simulation of it has not run.
+    is_pending: bool,
+}
+
+impl After {
+    fn new(findings: FindingSummaries, system: &System<'_>) -> Self {
+        Self { findings, standing: Standing::of(system), is_pending: evidence(system).is_pending }
+    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -78,7 +95,7 @@ pub fn new_errors<'k>(
 impl<'a> Trial<'a> {
     /// `before` holds the findings of the unchanged brief.
     pub fn new(brief: &'a Brief, before: &'a FindingSummaries, today: Option<Date>) -> Self {
-        Self { brief, today, before, is_hurried: false, simulated: OnceLock::new() }
+        Self { brief, today, before, is_hurried: false, simulated: OnceLock::new(), standing: OnceLock::new() }
     }
 
     pub(crate) fn hurried(self, is_hurried: bool) -> Self {
@@ -110,16 +127,24 @@ impl<'a> Trial<'a> {
     fn outcome(&self, finding: &FindingSummary, edits: &[Edit], with_promises: bool) -> (Outcome, Vec<Figure>) {
         let method = Method::new(self.today, self.runs_for(finding)).with_samples();
         let tried = try_change(self.brief, edits, method, |changed| {
-            let after = changed.errors_and(finding.rule, with_promises);
-            (self.judge(finding, edits, &after, evidence(&changed.system).is_pending), changed.into_figures())
+            let after = After::new(changed.errors_and(finding.rule, with_promises), &changed.system);
+            (self.judge(finding, edits, &after), changed.into_figures())
         });
         tried.unwrap_or((Outcome::Harms(None), Vec::new()))
     }
 
-    /// `is_pending` says that a simulation of the changed brief has not run.
-    fn judge(&self, finding: &FindingSummary, edits: &[Edit], after: &FindingSummaries, is_pending: bool) -> Outcome {
-        let mut after = Cow::Borrowed(after);
-        if is_pending {
+    /// The rule for a peak or a tolerated failure that only the changed brief does not serve.
+    fn new_harm(&self, after: &Standing) -> Option<&'static Rule> {
+        if after.is_sound() {
+            return None;
+        }
+        let before = self.standing.get_or_init(|| Standing::of(&System::new(self.brief).simulating(Simulates::Never)));
+        after.loss_since(before)
+    }
+
+    fn judge(&self, finding: &FindingSummary, edits: &[Edit], changed: &After) -> Outcome {
+        let mut after = Cow::Borrowed(&changed.findings);
+        if changed.is_pending {
             let goes_on = |k: &FindingSummary| k.rule.topic.is_simulated() && k.at == finding.at;
             let mut proven = after.open.iter().filter(|k| k.grade().is_proven() && k.rule != finding.rule);
             if finding.rule.topic.is_simulated() && proven.any(goes_on) {
@@ -146,7 +171,8 @@ impl<'a> Trial<'a> {
             });
             match others.first() {
                 None if !same.is_empty() => Outcome::Uncovers,
-                other => Outcome::Settles(other.map(|k| k.rule)),
+                Some(other) => Outcome::Settles(Some(other.rule)),
+                None => Outcome::Settles(self.new_harm(&changed.standing)),
             }
         }
     }

@@ -5,19 +5,12 @@ use std::sync::{Arc, Mutex, PoisonError};
 use foldhash::HashSet;
 
 use super::variant::{Method, try_change};
-use super::{Outcome, Trial};
+use super::{After, Outcome, Trial};
 use crate::collect::CollectVec;
 use crate::evaluation::rules::keys::Ids;
-use crate::evaluation::rules::{Finding, FindingSummaries, FindingSummary, Fix, Listed, Touches};
-use crate::evaluation::simulation::evidence::evidence;
+use crate::evaluation::rules::{Finding, FindingSummary, Fix, Listed, Touches};
 use crate::model::brief::Edit;
 use crate::model::system::resolved::Simulates;
-
-/// The findings after some edits.
-struct After {
-    findings: FindingSummaries,
-    is_pending: bool,
-}
 
 /// Some edits with their result; `None` if they cannot be applied.
 type Tried = (Simulates, Vec<Edit>, Option<Arc<After>>);
@@ -46,10 +39,7 @@ impl<'a> Recommender<'a> {
         }
         let after =
             try_change(self.trial.brief, edits, Method::new(self.trial.today, runs).with_samples(), |changed| {
-                Arc::new(After {
-                    findings: changed.findings().clone(),
-                    is_pending: evidence(&changed.system).is_pending,
-                })
+                Arc::new(After::new(changed.findings().clone(), &changed.system))
             });
         tried().push((runs, edits.to_vec(), after.clone().ok()));
         after.ok()
@@ -59,7 +49,7 @@ impl<'a> Recommender<'a> {
     pub fn fix(&self, finding: &Finding) -> Option<Fix> {
         let key = FindingSummary::of(finding);
         let outcome = |edits: &[Edit]| {
-            let judged = |after: Arc<After>| self.trial.judge(&key, edits, &after.findings, after.is_pending);
+            let judged = |after: Arc<After>| self.trial.judge(&key, edits, &after);
             self.after(&key, edits).map_or(Outcome::Harms(None), judged)
         };
         let first = |most| Trial::usable(most, finding, &outcome).into_iter().next();
