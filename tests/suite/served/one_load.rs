@@ -92,3 +92,23 @@ fn the_simulation_names_the_attempts_and_the_hit_ratio_that_decide() {
     assert_says(&open["text"], "only if the hit ratio of hot is at least");
     assert_eq!(simulated(&format!("{cached}hit_ratio = 0.9\n"), "capacity:api")["verdict"], "recovers");
 }
+
+#[test]
+fn a_store_behind_a_slow_consumer_has_the_load_of_today_and_is_sized_for_all_messages() {
+    // Six partitions and 50 ms a message allow 120 of the 300 messages a second.
+    for (product, mean) in [("kafka", ""), ("msk", ""), ("kafka", "rate_avg = '200/s', ")] {
+        let brief = format!(
+            "schema = 6
+            workload.web = {{ entry_service = 'api', {mean}rate_peak = '300/s' }}
+            service.api.replicas = 3
+            service.worker = {{ replicas = 6, instance_capacity = '200/s', service_time.mean = '50ms' }}
+            dataset.jobs = {{ product = '{product}', partitioning.shards = 6 }}
+            dataset.db = {{ product = 'postgresql', capacity = '900/s' }}
+            queue.jobs = {{ on = 'worker', kind = 'broker_log' }}
+            call.send = {{ from = 'api', to = 'jobs' }}
+            call.db = {{ from = 'worker', to = 'db' }}"
+        );
+        assert_eq!(usual(&brief, "dataset.db"), Some(120.0), "{brief}");
+        assert!(json(&["derive"], &brief)["capacity"].to_string().contains("from worker (once it keeps up)"));
+    }
+}

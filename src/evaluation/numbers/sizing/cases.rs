@@ -237,12 +237,22 @@ impl<'a> Cases<'a> {
     /// The load that a part gets at today's peak. It is below the `sized` one where a consumer in front of it cannot
     /// keep up with the mean yet.
     pub fn sent_today(&self, part: usize, sized: f64) -> f64 {
-        let peak = self.all.iter().find(|case| case.kind == Kind::Peak);
-        let callers = self.incoming[part].iter().map(|edge| self.w.network().edges[*edge].from);
-        let mut inboxes = callers.flat_map(|from| self.inboxes(from));
-        let is_behind = peak.is_some_and(|peak| inboxes.any(|queue| self.holds_back(peak, queue)));
-        let load = self.w.service_at(part).filter(|_| is_behind).and_then(|s| s.admitted());
+        let mut callers = self.incoming[part].iter().map(|edge| self.w.network().edges[*edge].from);
+        let is_behind = callers.any(|from| {
+            self.is_sized_up(from) || self.inboxes(from).into_iter().any(|queue| self.holds_back(&self.all[0], queue))
+        });
+        if !is_behind {
+            return sized;
+        }
+        let load = self.w.nodes().find(|node| node.at == self.model.at(part)).and_then(|node| node.admitted());
         load.map_or(sized, |load| load.peak.min(sized))
+    }
+
+    /// Whether a consumer is sized for more messages than it can take today.
+    pub fn is_sized_up(&self, part: usize) -> bool {
+        let consumer = self.w.service_at(part).filter(|s| s.at == self.model.at(part));
+        let Some(today) = consumer.and_then(|s| s.admitted()) else { return false };
+        !self.inboxes(part).is_empty() && exceeds(self.peak().parts[part].admitted, today.peak)
     }
 
     /// Whether a queue gets more messages in a case than its consumers take.

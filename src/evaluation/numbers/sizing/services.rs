@@ -343,7 +343,14 @@ pub(super) fn from_callers(cases: &Cases<'_>, case: &Case, part: usize) -> Phras
     let named = rates.iter().map(|(per_s, from)| {
         let is_behind = cases.inboxes(*from).into_iter().any(|queue| cases.holds_back(case, queue));
         let name = network.parts[*from].name();
-        phrase!("{} from {name}{}", rate(*per_s), if is_behind { " (which falls behind)" } else { "" })
+        let remark = if is_behind {
+            " (which falls behind)"
+        } else if cases.is_sized_up(*from) {
+            " (once it keeps up)"
+        } else {
+            ""
+        };
+        phrase!("{} from {name}{remark}", rate(*per_s))
     });
     let unrated = (!unrated.is_empty()).then(|| phrase!("an unknown rate from {}", Phrase::some_of(unrated, 2)));
     named.chain(unrated).joined(" + ")
