@@ -236,13 +236,17 @@ impl Assessment {
         report
     }
 
+    fn trial(&self) -> rules::Trial<'_> {
+        rules::Trial::new(&self.brief, &self.keys, self.today).of_system(&self.system())
+    }
+
     /// The fixes of one finding that work on this brief.
     pub fn fixes(&self, key: &str) -> Vec<rules::Fix> {
         if let Some(known) = self.tried(key) {
             return known;
         }
         let finding = self.keys.open.iter().find(|k| k.text() == key).and_then(|k| self.in_full(&[k]).pop());
-        let trial = rules::Trial::new(&self.brief, &self.keys, self.today);
+        let trial = self.trial();
         let fixes = finding.map_or_else(Vec::new, |f| trial.offered(&f));
         *self.fixes.lock().unwrap_or_else(PoisonError::into_inner) = (key.to_owned(), fixes.clone());
         fixes
@@ -250,7 +254,7 @@ impl Assessment {
 
     /// The first fix of a finding that works on this brief, with the numbers after it.
     pub fn first_fix<'f>(&self, finding: &'f Finding) -> Option<(&'f rules::Fix, Vec<Figure>)> {
-        rules::Trial::new(&self.brief, &self.keys, self.today).hurried(self.is_hurried).first(finding)
+        self.trial().hurried(self.is_hurried).first(finding)
     }
 
     /// The same as `fixes`, if this is the finding whose fixes were tried last.

@@ -9,8 +9,8 @@ use crate::evaluation::assessment::tables::capacity::main_rows;
 use crate::evaluation::assessment::tables::goals::{Goal, goals};
 use crate::evaluation::assessment::tables::partitions::stances;
 use crate::evaluation::promises::State;
-use crate::evaluation::rules::Finding;
 use crate::evaluation::rules::PromiseKind as Kind;
+use crate::evaluation::rules::{Finding, FindingSummary};
 use crate::model::brief::{GoalPriority, Stance};
 use crate::order::Order;
 use crate::text::join;
@@ -62,7 +62,7 @@ fn result(p: &Page<'_>, goal: &Goal<'_>) -> String {
             let keys = goal.promises.iter().flat_map(|promise| &promise.findings);
             let is_behind =
                 |risk: &Risk| risk.findings.iter().any(|f| keys.clone().any(|key| key.id() == (f.rule.id, &f.at[..])));
-            let first = keys.clone().next().map(|key| key.id());
+            let first = keys.clone().next().map(FindingSummary::id);
             let has_reason = |risk: &Risk| risk.findings.iter().any(|f| first == Some((f.rule.id, &f.at[..])));
             let risks = p
                 .risks_named_after(has_reason, is_behind)

@@ -167,6 +167,9 @@ pub(crate) fn burst_demand(w: &System<'_>, world: &World, workload: FieldRef, ra
 
 /// The parts behind a cache that a failure takes along, each with that cache.
 pub(crate) fn behind_lost_caches(w: &System<'_>, world: &World, state: &State) -> Vec<(FieldRef, Id)> {
+    if w.caches().next().is_none() {
+        return Vec::new();
+    }
     let (model, network) = (Model::of(w), w.network());
     let is_lost = |cache: &usize| state.conditions[*cache].stop.is_some() && !world.down.contains(&model.at(*cache));
     let mut lost = vec![None; network.parts.len()];

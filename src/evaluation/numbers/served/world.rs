@@ -172,11 +172,11 @@ impl World {
             // For its callers, a process that pauses for long is a lost one.
             FailureMode::ProcessPause => {
                 failure.length(None).filter(|(ms, ..)| *ms > NOTICED_MS)?;
-                Self::cases_of(w, Event::Machines(together as u64), &scope)
+                Self::cases_of(w, &Event::Machines(together as u64), &scope)
             }
             _ => {
                 let (events, words) = events(failure, t)?;
-                let worlds = events.into_iter().flat_map(|event| Self::cases_of(w, event, &scope));
+                let worlds = events.iter().flat_map(|event| Self::cases_of(w, event, &scope));
                 return Some((worlds.collect_vec(), words));
             }
         };
@@ -191,7 +191,7 @@ impl World {
 
     /// One world stands for the loss of a machine of any part, so that a large system takes a single walk. A cache is
     /// lost by itself, because its misses would add to the load of the parts that have fewer instances.
-    fn cases_of(w: &System<'_>, event: Event, scope: &Scope) -> Vec<Self> {
+    fn cases_of(w: &System<'_>, event: &Event, scope: &Scope) -> Vec<Self> {
         let mut caches = Vec::new();
         if matches!(event, Event::Machines(_)) {
             caches.extend(w.datasets().filter(|d| d.is_cache() && scope.has(&d.at)).map(|d| d.at));

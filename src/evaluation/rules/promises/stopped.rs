@@ -7,12 +7,21 @@ use crate::order::Order;
 rule!("PRM-01" "tolerated-failure-stops-requests" Error Justified Outage, "a tolerated failure stops requests", topic Failover,
     headline "a tolerated failure stops requests at {part}"; looks_back);
 
+/// The rules that have reported each entity, each with its grade.
+type Earlier = foldhash::HashMap<FieldRef, Vec<(&'static Rule, Grade)>>;
+
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let mut harms: Vec<(FailureView<'_>, &Harm)> = Vec::new();
     for failure in w.failures() {
         harms.extend(tolerance(&failure).iter().flat_map(|found| &found.harms).map(|harm| (failure.clone(), harm)));
     }
-    let harms = harms.iter().filter(|own| !is_reported(rule, own, &harms, out));
+    let mut earlier = Earlier::default();
+    for finding in out.so_far(rule).filter(|finding| !finding.rule().breaks.is_empty()) {
+        for at in finding.at() {
+            earlier.entry(*at).or_default().push((finding.rule(), finding.grade()));
+        }
+    }
+    let harms = harms.iter().filter(|own| !is_reported(own, &harms, &earlier));
     let mut harms = harms.cloned().collect_vec();
     // One finding for each part: that of its most certain harm, in the smallest failure that does it.
     harms.order_by_key(|(failure, harm)| (!harm.trace.is_proven(), !harm.is_outage, harm.is_hidden, size(failure)));
@@ -75,8 +84,9 @@ fn size(failure: &FailureView<'_>) -> Option<PromiseKind> {
 }
 
 /// Whether an earlier rule has reported the cause of a harm.
-fn is_reported(rule: &Rule, own: &(FailureView<'_>, &Harm), all: &[(FailureView<'_>, &Harm)], out: &Out<'_>) -> bool {
+fn is_reported(own: &(FailureView<'_>, &Harm), all: &[(FailureView<'_>, &Harm)], earlier: &Earlier) -> bool {
     let (failure, harm) = own;
+    let Some(findings) = earlier.get(&harm.at) else { return false };
     // A part that one lost machine stops does not survive a larger loss either, and one that is overloaded, none.
     let mut kinds = vec![PromiseKind::Load];
     kinds.extend(size(failure));
@@ -87,11 +97,8 @@ fn is_reported(rule: &Rule, own: &(FailureView<'_>, &Harm), all: &[(FailureView<
         kinds.push(PromiseKind::MachineLoss);
     }
     let least = if harm.trace.is_proven() { Grade::Warning } else { Grade::Open };
-    out.so_far(rule).any(|finding| {
-        finding.grade() <= least
-            && finding.at().contains(&harm.at)
-            && finding.rule().breaks.iter().any(|kind| kinds.contains(kind))
-            && finding.rule().topic.explains(harm.lacks)
+    findings.iter().any(|(rule, grade)| {
+        *grade <= least && rule.breaks.iter().any(|kind| kinds.contains(kind)) && rule.topic.explains(harm.lacks)
     })
 }
 

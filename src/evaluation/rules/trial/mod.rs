@@ -98,6 +98,11 @@ impl<'a> Trial<'a> {
         Self { brief, today, before, is_hurried: false, simulated: OnceLock::new(), standing: OnceLock::new() }
     }
 
+    /// Takes the results of the unchanged brief from its system, which spares calculating them again.
+    pub(crate) fn of_system(self, system: &System<'_>) -> Self {
+        Self { standing: OnceLock::from(Standing::of(system)), ..self }
+    }
+
     pub(crate) fn hurried(self, is_hurried: bool) -> Self {
         Self { is_hurried, ..self }
     }

@@ -70,7 +70,7 @@ impl Walk<'_> {
                 let lost = if is_overloaded { 1.0 - utilisation.recip() } else { 0.0 };
                 let per_s = first_attempts[part];
                 let cause = Cause::Capacity { per_s, utilisation, is_bounded: true, has_retries: false };
-                self.note(part, None, lost, false, cause);
+                self.note(part, None, lost, false, &cause);
             }
         }
     }

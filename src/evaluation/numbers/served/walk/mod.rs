@@ -172,7 +172,7 @@ impl<'a> Walk<'a> {
         (self.out, self.stations.iter().any(|station| station.is_collapsed))
     }
 
-    fn note(&mut self, part: usize, edge: Option<usize>, lost: f64, is_chance: bool, cause: Cause) {
+    fn note(&mut self, part: usize, edge: Option<usize>, lost: f64, is_chance: bool, cause: &Cause) {
         if lost >= NEGLIGIBLE || !is_chance {
             let link = edge.map(|edge| &self.model.links[edge]);
             let is_needed = self.model.is_needed[part]
@@ -181,7 +181,7 @@ impl<'a> Walk<'a> {
                 .iter()
                 .flat_map(|edge| self.model.sources.iter().map(|own| own.uses[*edge].warm))
                 .fold(1.0, f64::max);
-            self.out.limits.push(Limit { part, edge, cause, lost, calls, is_chance, is_needed, behind: None });
+            self.out.limits.push(Limit { part, edge, cause: *cause, lost, calls, is_chance, is_needed, behind: None });
         }
     }
 
@@ -217,7 +217,7 @@ impl<'a> Walk<'a> {
             edge.is_none() && gate.counts_time() && stall.share > 0.0 && 2.0 * stall.share * stall.ms >= ms
         });
         let cause = Cause::Gate { gate: *gate, passage, per_s, ms, stall, is_moot: station.good < 1e-3 };
-        self.note(part, edge, 1.0 - passage.share, !exceeds(passage.need, passage.supply), cause);
+        self.note(part, edge, 1.0 - passage.share, !exceeds(passage.need, passage.supply), &cause);
         passage
     }
 
@@ -233,7 +233,7 @@ impl<'a> Walk<'a> {
         if let Some(stop) = condition.stop {
             self.stations[i].admitted = 0.0;
             if stop != Stop::Down {
-                self.note(i, None, 1.0, false, Cause::Stopped(stop));
+                self.note(i, None, 1.0, false, &Cause::Stopped(stop));
             }
             return;
         }
@@ -280,7 +280,7 @@ impl<'a> Walk<'a> {
             None,
             1.0 - utilisation.recip(),
             false,
-            Cause::Capacity { per_s: wanted, utilisation, is_bounded: true, has_retries: false },
+            &Cause::Capacity { per_s: wanted, utilisation, is_bounded: true, has_retries: false },
         );
     }
 
@@ -334,7 +334,7 @@ impl<'a> Walk<'a> {
                 1.0 - station.processed,
                 Cause::Capacity { per_s, utilisation, is_bounded: longest.is_finite(), has_retries: false },
             );
-            self.note(i, None, lost, false, cause);
+            self.note(i, None, lost, false, &cause);
         } else if work_ms > 0.0 && per_s > 0.0 && self.overload != Overload::Rejects {
             // The approximation of Sakasegawa for M/M/c.
             let servers = (capacity * work_ms / 1000.0 / (part.lanes * left).max(1.0)).max(1.0);
@@ -363,7 +363,7 @@ impl<'a> Walk<'a> {
             } else if ceiling.is_stated {
                 let lost = ceiling.lost(operations, self.slowdown(i));
                 self.stations[i].processed *= 1.0 - lost;
-                self.note(i, None, lost, false, Cause::Ceiling { ceiling: *ceiling, per_s });
+                self.note(i, None, lost, false, &Cause::Ceiling { ceiling: *ceiling, per_s });
             } else if self.healthy.is_none() || exceeds(self.growth(i, self.out.admitted[i]), 1.001) {
                 self.out.doubts.push((i, ceiling.at));
             }

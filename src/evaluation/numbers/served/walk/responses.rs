@@ -230,7 +230,7 @@ impl Walk<'_> {
                 edge,
                 called.too_late,
                 callee.stall.is_random,
-                Cause::TooLate {
+                &Cause::TooLate {
                     stall: callee.stall,
                     ms: callee.stall.ms + callee.stall.retried.1 + callee.ms,
                     timeout,
@@ -238,7 +238,7 @@ impl Walk<'_> {
             );
         }
         if called.timed_out >= NEGLIGIBLE && callee.failed < 1.0 {
-            self.note(part, edge, called.timed_out, callee.ms < timeout, Cause::Timeouts { ms: callee.ms, timeout });
+            self.note(part, edge, called.timed_out, callee.ms < timeout, &Cause::Timeouts { ms: callee.ms, timeout });
         }
     }
 
