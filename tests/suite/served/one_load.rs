@@ -94,9 +94,14 @@ fn the_simulation_names_the_attempts_and_the_hit_ratio_that_decide() {
 }
 
 #[test]
-fn a_store_behind_a_slow_consumer_has_the_load_of_today_and_is_sized_for_all_messages() {
+fn a_store_behind_a_slow_consumer_has_the_load_of_today_and_is_sized_for_more() {
     // Six partitions and 50 ms a message allow 120 of the 300 messages a second.
-    for (product, mean) in [("kafka", ""), ("msk", ""), ("kafka", "rate_avg = '200/s', ")] {
+    let cases = [
+        ("kafka", "", "300/s from worker (once it keeps up)"),
+        ("msk", "", "300/s from worker (once it keeps up)"),
+        ("kafka", "rate_avg = '200/s', ", "200/s from worker (which falls behind)"),
+    ];
+    for (product, mean, need) in cases {
         let brief = format!(
             "schema = 6
             workload.web = {{ entry_service = 'api', {mean}rate_peak = '300/s' }}
@@ -109,6 +114,6 @@ fn a_store_behind_a_slow_consumer_has_the_load_of_today_and_is_sized_for_all_mes
             call.db = {{ from = 'worker', to = 'db' }}"
         );
         assert_eq!(usual(&brief, "dataset.db"), Some(120.0), "{brief}");
-        assert!(json(&["derive"], &brief)["capacity"].to_string().contains("from worker (once it keeps up)"));
+        assert!(json(&["derive"], &brief)["capacity"].to_string().contains(need), "{brief}");
     }
 }
