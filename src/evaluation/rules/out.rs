@@ -424,12 +424,12 @@ impl<'a> Out<'a> {
         self.so_far(rule).filter(breaks).any(|f| f.grade() <= grade.max(Grade::Warning) && f.at().iter().any(about))
     }
 
-    /// The entities that earlier rules which break one of these kinds of promise have reported, each with its worst grade.
-    pub(super) fn reported(&self, rule: &Rule, kinds: &[PromiseKind]) -> HashMap<FieldRef, Grade> {
-        let mut all = HashMap::new();
-        for finding in self.so_far(rule).filter(|f| f.rule().breaks.iter().any(|kind| kinds.contains(kind))) {
+    /// The entities of the earlier problems whose rule `is_alike` accepts, each with the worst of their grades.
+    pub(super) fn reported(&self, rule: &Rule, is_alike: &dyn Fn(&Rule) -> bool) -> foldhash::HashMap<FieldRef, Grade> {
+        let mut all = foldhash::HashMap::default();
+        for finding in self.so_far(rule).filter(|f| is_alike(f.rule()) && f.grade().is_problem()) {
             for at in finding.at() {
-                let grade = all.entry(FieldRef { sub: None, ..*at }).or_insert(finding.grade());
+                let grade = all.entry(FieldRef { sub: None, ..at.field("") }).or_insert(finding.grade());
                 *grade = finding.grade().min(*grade);
             }
         }

@@ -7,7 +7,7 @@ rule!("PRM-04" "peak-not-served" Error Justified Overload, "a part cannot serve 
     headline "{part} cannot serve the peak load"; looks_back);
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
-    let mut reported = out.reported(rule, &[PromiseKind::Load]);
+    let mut reported = out.reported(rule, &|other| other.breaks.contains(&PromiseKind::Load));
     for limit in healthy(w).limits.iter().filter(|limit| limit.is_of_load() && !limit.is_chance) {
         let part = w.network().parts[limit.part];
         if !limit.is_needed && !matches!(limit.cause, Cause::Ceiling { .. })

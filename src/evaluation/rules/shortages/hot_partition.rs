@@ -9,7 +9,7 @@ rule!(
 );
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
-    let mut known = super::reported(rule, out, |other| matches!(other.id, "PRT-01" | "PRT-02" | "PRT-03" | "OVL-22"));
+    let mut known = out.reported(rule, &|other| matches!(other.id, "PRT-01" | "PRT-02" | "PRT-03" | "OVL-22"));
     for row in sizing(w).problems(&[Resource::Partition]).filter(|row| row.is_risk) {
         if super::is_reported(&known, row) {
             continue;

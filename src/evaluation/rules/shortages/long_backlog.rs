@@ -44,7 +44,7 @@ fn with_fix(finding: Finding, w: &System<'_>, row: &Row) -> Finding {
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let mut known =
-        super::reported(rule, out, |other| matches!(other.id, "OVL-02" | "OVL-08" | "OVL-15" | "OVL-16" | "PRM-01"));
+        out.reported(rule, &|other| matches!(other.id, "OVL-02" | "OVL-08" | "OVL-15" | "OVL-16" | "PRM-01"));
     for row in sizing(w).problems(&[Resource::Backlog, Resource::Delay]) {
         if !super::is_reported(&known, row) {
             known.insert(row.at, Grade::Warning);

@@ -41,19 +41,7 @@ pub(super) fn report(rule: &'static Rule, row: &Row, out: &mut Out<'_>, fixes: i
     });
 }
 
-/// The entities of the earlier findings that `is_alike` accepts, each with the worst of their grades.
-fn reported(rule: &Rule, out: &Out<'_>, is_alike: impl Fn(&Rule) -> bool) -> foldhash::HashMap<FieldRef, Grade> {
-    let mut all = foldhash::HashMap::default();
-    for finding in out.so_far(rule).filter(|f| is_alike(f.rule()) && f.grade().is_problem()) {
-        for at in finding.at() {
-            let grade = all.entry(FieldRef { sub: None, ..at.field("") }).or_insert(finding.grade());
-            *grade = finding.grade().min(*grade);
-        }
-    }
-    all
-}
-
-/// Whether one of those findings is about the part of a row or about its limit, and is at least as certain.
+/// Whether an earlier finding is about the part of a row or about its limit, and is at least as certain.
 fn is_reported(known: &foldhash::HashMap<FieldRef, Grade>, row: &Row) -> bool {
     let covers = |grade: &Grade| grade.is_proven() || !row.trace.is_proven() || row.weight == Weight::Advice;
     [row.at, row.field.field("")].iter().any(|at| known.get(at).is_some_and(covers))

@@ -10,14 +10,14 @@ rule!(
 );
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
-    let failovers = super::reported(rule, out, |other| matches!(other.id, "FLV-06" | "FLV-12" | "SLO-14"));
+    let failovers = out.reported(rule, &|other| matches!(other.id, "FLV-06" | "FLV-12" | "SLO-14"));
     let mut reported = foldhash::HashSet::default();
     // Other rules report a usual lag, or the backup for a tolerated failure, that exceeds the RPO.
     let is_rare = |row: &&Row| {
         let usual = w.dataset(row.name()).and_then(|d| lag_of(&d, &mut Provenance::new()));
         row.failure.is_some() && row.has > Some(0.0) && usual.is_some_and(|(ms, _)| Some(ms) <= row.has)
     };
-    let lost = super::reported(rule, out, |other| other.breaks.contains(&PromiseKind::NoLoss));
+    let lost = out.reported(rule, &|other| other.breaks.contains(&PromiseKind::NoLoss));
     let rare: Vec<&Row> = sizing(w)
         .problems(&[Resource::DataLoss])
         .filter(|row| is_rare(row) || row.weight == Weight::Advice)

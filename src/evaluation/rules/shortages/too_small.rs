@@ -21,7 +21,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         return;
     }
     let by = |is_alike: &dyn Fn(&Rule) -> bool| {
-        let mut known = super::reported(rule, out, is_alike);
+        let mut known = out.reported(rule, is_alike);
         // A queue that its consumers cannot keep up with stands for them.
         for q in w.queues() {
             known.extend(q.worker().zip(known.get(&q.at).copied()).map(|(s, grade)| (s.at, grade)));
