@@ -136,7 +136,8 @@ impl<'a> CacheView<'a> {
     pub(crate) fn backing(&self) -> Option<Backing<'a>> {
         let w = self.system();
         let on = self.raw.on.as_ref()?;
-        let (call, host) = (w.call(on), w.service(on));
+        let call = self.own_call().and_then(|_| w.call(on));
+        let host = w.service(on);
         let made = call
             .clone()
             .into_iter()
@@ -203,7 +204,7 @@ impl<'a> CacheView<'a> {
         if all.is_empty() && !named {
             all.extend(backing.dataset.iter().flat_map(DatasetView::operations));
         }
-        (all, named && self.raw.on.as_ref().is_some_and(|on| w.call(on).is_some()))
+        (all, named && self.own_call().is_some())
     }
 }
 

@@ -211,6 +211,19 @@ fn caches(brief: &Brief) -> Caches<'_> {
     all.filter_map(|(id, c)| Some((&c.on.as_ref()?.id, c.store.as_ref().map(|s| &s.id), *id, c))).collect_vec()
 }
 
+/// The call that a cache belongs to. A call often has the name of its callee; the cache then belongs to that service, if
+/// the service makes calls and the store is another part.
+fn call_of<'a>(brief: &'a Brief, cache: &Cache) -> Option<&'a Call> {
+    let on = &cache.on.as_ref()?.id;
+    let call = brief.call.get(on)?;
+    let has_other_store = cache.store.as_ref().is_some_and(|store| store.id != *on);
+    let is_own = |made: &Call| made.from.as_ref().is_some_and(|from| from.id == *on);
+    if has_other_store && brief.service.contains_key(on) && brief.call.values().any(is_own) {
+        return None;
+    }
+    Some(call)
+}
+
 /// The share of the reads of a call, or else of its dataset, that a cache answers. Where the shares of the operations are
 /// missing, its hit ratio is taken to hold for all reads.
 fn answered(brief: &Brief, cache: &Cache, call: Option<&Call>) -> f64 {
@@ -248,8 +261,9 @@ fn hits(brief: &Brief, caches: &Caches<'_>, id: Id, call: &Call) -> Vec<(Id, f64
         let is_message = call.queue.is_some() || call.r#async == Some(true);
         *store == to.id || !is_message && datasets.is_some_and(|all| all.iter().any(|d| d.id == *store))
     };
-    let before =
-        |(on, store, ..): &&(&Id, Option<&Id>, Id, &Cache)| **on == id || **on == from.id && store.is_some_and(&holds);
+    let before = |(on, store, _, cache): &&(&Id, Option<&Id>, Id, &Cache)| {
+        **on == id && call_of(brief, cache).is_some() || **on == from.id && store.is_some_and(&holds)
+    };
     caches.iter().filter(before).map(|(.., id, cache)| (*id, answered(brief, cache, Some(call)))).collect_vec()
 }
 
@@ -310,8 +324,8 @@ impl CacheView<'_> {
         self.raw.hit_ratio.is_some() && covered(self.system().brief, self.raw, self.own_call()).is_none()
     }
 
-    fn own_call(&self) -> Option<&Call> {
-        self.system().brief.call.get(self.raw.on.as_ref()?)
+    pub(super) fn own_call(&self) -> Option<&Call> {
+        call_of(self.system().brief, self.raw)
     }
 
     /// The share of its requests that reach the store while it is warm: the misses, the stated writes, and other workloads.
