@@ -217,7 +217,8 @@ impl Limit {
                     Some(callee) => phrase!("the pool of {id} for {}", callee.name()),
                     None => Phrase::of(id),
                 };
-                let (noun, supply) = (gate.noun, amount(passage.supply));
+                let noun = gate.noun;
+                let supply = amount(passage.supply);
                 if self.is_chance {
                     phrase!("{} find none of the {supply} {noun} of {owner} free", whole_percent(self.lost))
                 } else {
@@ -264,7 +265,8 @@ impl Limit {
                     Some(edge) => (phrase!("{id} calls {} at {}", to(edge), per_s(rate)), Phrase::from("the pool")),
                     None => (phrase!("{id} gets {}", per_s(rate)), Phrase::of(id)),
                 };
-                let (noun, limit) = (gate.noun, if gate.kind == GateKind::Limiter { "limiter" } else { "quota" });
+                let noun = gate.noun;
+                let limit = if gate.kind == GateKind::Limiter { "limiter" } else { "quota" };
                 let stall = stall.filter(|stall| stall.edge != usize::MAX && !self.is_chance);
                 let has_other_work =
                     stall.is_some_and(|stall| need.ceil() > (rate * stall.share * stall.ms / 1000.0).ceil());
@@ -329,7 +331,8 @@ impl Limit {
 
     pub fn harm(&self, w: &System<'_>, world: &World) -> Harm {
         let part = w.network().parts[self.part];
-        let (own, mut t) = (self.edge.and_then(|edge| call_of(w, edge)), Provenance::new());
+        let own = self.edge.and_then(|edge| call_of(w, edge));
+        let mut t = Provenance::new();
         let service = w.service_at(self.part).filter(|s| s.at == part);
         if let Some(s) = service.as_ref().filter(|s| is_own(s)) {
             t.extend(&instance_inputs(s, world));
@@ -373,10 +376,14 @@ impl Limit {
             Cause::Ceiling { ceiling, .. } => {
                 let d = part.id.and_then(|id| w.dataset(&id));
                 let reads = |x: WorkloadView<'_>| x.mix_writes().value.is_none_or(|writes| writes.get() < 1.0);
-                d.iter().flat_map(DatasetView::workloads).for_each(|x| _ = t.take(x.mix_writes()));
+                for x in d.iter().flat_map(DatasetView::workloads) {
+                    t.take(x.mix_writes());
+                }
                 if let Some(d) = d.filter(|_| ceiling.unit == "a node") {
                     d.uncounted_nodes().into_iter().for_each(|nodes| t.wait_for(nodes));
-                    d.workloads().any(reads).then(|| t.take(d.replication().read_path()));
+                    if d.workloads().any(reads) {
+                        t.take(d.replication().read_path());
+                    }
                 }
                 (part, ceiling.at)
             }

@@ -33,7 +33,7 @@ pub(crate) use stores::{
     spread_reads, workloads_of,
 };
 pub(crate) use walk::Demand;
-pub(crate) use world::{Scope, Slowdown, World};
+pub(crate) use world::{Scope, Slowdown, World, lost_together};
 
 use super::prelude::*;
 

@@ -18,7 +18,15 @@ pub(crate) struct Stall {
     pub edge: usize,
 }
 
+/// A stall by chance yields to a shorter one if it adds less than this share of that one to the mean time.
+const NEGLIGIBLE_STALL: f64 = 0.05;
+
 impl Stall {
+    /// Its part of the mean time of all requests.
+    fn mean_ms(&self) -> f64 {
+        if self.share > 0.0 { self.share * self.ms } else { 0.0 }
+    }
+
     /// Gives the union of two stalls the mean time of both, one after the other.
     fn add_in_turn(&mut self, long: Self, short: Self) {
         let mean = long.share * long.ms + short.share * short.ms;
@@ -64,17 +72,18 @@ impl Reply {
 
     /// The mean time in flight.
     pub fn held_ms(&self) -> f64 {
-        self.ms + if self.stall.share > 0.0 { self.stall.share * self.stall.ms } else { 0.0 }
+        self.ms + self.stall.mean_ms()
     }
 
     /// The share that takes longer than some time, apart from the stall.
     pub fn beyond(&self, ms: f64) -> f64 {
         let rest = ms - (self.ms - self.spread);
-        match () {
-            () if ms.is_infinite() => 0.0,
-            () if rest <= 0.0 => 1.0,
-            () if rest > 20.0 * self.spread => 0.0,
-            () => (-rest / self.spread).exp(),
+        if rest <= 0.0 {
+            1.0
+        } else if ms.is_infinite() || rest > 20.0 * self.spread {
+            0.0
+        } else {
+            (-rest / self.spread).exp()
         }
     }
 
@@ -94,6 +103,11 @@ impl Reply {
         }
         let (long, short) =
             if self.stall.share > 0.0 && self.stall.ms >= new.ms { (self.stall, new) } else { (new, self.stall) };
+        // A few retries by chance must not take the place of a wait that holds most of the threads.
+        if long.is_random && !short.is_random && long.mean_ms() < NEGLIGIBLE_STALL * short.mean_ms() {
+            self.stall = short;
+            return self.add_time(long.mean_ms(), in_turn);
+        }
         self.stall = long;
         if short.share > 0.0 && 2.0 * short.ms >= long.ms {
             self.stall.share = either(long.share, short.share);

@@ -123,8 +123,11 @@ pub(super) struct Trial<'a> {
 }
 
 fn judged(failure: &FailureView<'_>) -> Option<Tolerance> {
-    failure.is_tolerated().then_some(())?;
-    let (w, mut out) = (failure.system(), Tolerance::default());
+    if !failure.is_tolerated() {
+        return None;
+    }
+    let w = failure.system();
+    let mut out = Tolerance::default();
     let (worlds, words) = World::of(failure, &mut out.trace)?;
     let is_degraded = *failure.stated().stance() == Some(Stance::TolerateDegraded);
     let mut trial = Trial {

@@ -8,7 +8,7 @@ use crate::evaluation::numbers::prelude::*;
 const USUAL_OVERLOAD: f64 = 2.0;
 /// The most worlds of one failure.
 const MOST_WORLDS: usize = 500;
-/// More caches than these lose their machines together, and not one by one.
+/// More caches than these are lost together, and not one by one.
 const MOST_CACHES: usize = 12;
 /// The most dependencies that are tried one by one for a failure without a scope.
 const MOST_DEPENDENCIES: usize = 100;
@@ -79,7 +79,10 @@ impl World {
     /// The same loss of machines for one part alone, if that is all that happens and the part is struck.
     pub fn machines_of(&self, part: FieldRef) -> Option<Self> {
         let [(event @ Event::Machines(_), scope)] = &self.events[..] else { return None };
-        scope.has(&part).then(|| Self { events: vec![(event.clone(), Scope::Only(vec![part]))], ..self.clone() })
+        if !scope.has(&part) {
+            return None;
+        }
+        Some(Self { events: vec![(event.clone(), Scope::Only(vec![part]))], ..self.clone() })
     }
 
     /// Both at once.
@@ -138,7 +141,9 @@ impl World {
             if loses(&worlds, machines) && loses(&more, places) {
                 continue;
             }
-            (worlds.len() * more.len() <= MOST_WORLDS).then_some(())?;
+            if worlds.len() * more.len() > MOST_WORLDS {
+                return None;
+            }
             let both: Vec<Self> = worlds.iter().flat_map(|own| more.iter().map(|other| own.and(other))).collect_vec();
             if loses(&worlds, places) && loses(&more, machines) {
                 worlds.extend(both.into_iter().map(|own| Self { is_one_reading: true, ..own }));
@@ -197,7 +202,7 @@ impl World {
             caches.extend(w.datasets().filter(|d| d.is_cache() && scope.has(&d.at)).map(|d| d.at));
         }
         let mut worlds = vec![Self::within(event.clone(), scope.without(&caches))];
-        for lost in caches.chunks(if caches.len() > MOST_CACHES { caches.len() } else { 1 }) {
+        for lost in lost_together(&caches) {
             worlds.push(Self::within(event.clone(), Scope::Only(lost.to_vec())));
         }
         worlds
@@ -211,10 +216,17 @@ impl World {
                 single.iter().enumerate().skip(last + 1).map(|(next, other)| (next, own.and(other))).collect_vec()
             };
             all = all.iter().flat_map(longer).collect_vec();
-            (all.len() <= MOST_WORLDS).then_some(())?;
+            if all.len() > MOST_WORLDS {
+                return None;
+            }
         }
         Some(all.into_iter().map(|(_, world)| world).collect_vec())
     }
+}
+
+/// The groups in which caches are lost, one world for each.
+pub(crate) fn lost_together(caches: &[FieldRef]) -> std::slice::Chunks<'_, FieldRef> {
+    caches.chunks(if caches.len() > MOST_CACHES { caches.len() } else { 1 })
 }
 
 /// The parts that a failure names; without a scope, all that receive calls.

@@ -3,15 +3,13 @@
 use crate::collect::Opaque;
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{
-    Demand, Model, World, behind_lost_caches, burst_demand, demand, load_inputs, mean_demand, needs_mix,
+    Demand, Model, World, behind_lost_caches, burst_demand, demand, load_inputs, lost_together, mean_demand, needs_mix,
 };
 use crate::model::system::load::exceeds;
 
 /// The limit of Amazon SQS, and about the default of Kafka's `message.max.bytes`.
 const LARGEST_MESSAGE: f64 = 1_048_576.0;
 
-/// More caches than these are emptied together, and not one by one.
-const MOST_CACHES: usize = 12;
 /// Requests can wait through a shorter burst, which D59 calculates.
 const LONG_BURST_MS: f64 = 60_000.0;
 
@@ -126,12 +124,9 @@ impl<'a> Cases<'a> {
                 uncached: Vec::new(),
             }));
         }
-        for caches in measured.chunks(if measured.len() > MOST_CACHES { measured.len() } else { 1 }) {
-            all.push(case(
-                Kind::Cold,
-                None,
-                World { down: caches.iter().map(|c| c.at).collect_vec(), ..World::default() },
-            ));
+        let measured = measured.iter().map(|c| c.at).collect_vec();
+        for caches in lost_together(&measured) {
+            all.push(case(Kind::Cold, None, World { down: caches.to_vec(), ..World::default() }));
         }
         let (model, network) = (Model::of(w), w.network());
         let mut incoming = vec![Vec::new(); network.parts.len()];
