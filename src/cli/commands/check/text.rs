@@ -12,7 +12,7 @@ use crate::cli::output::{WIDTH, clipped};
 use crate::cli::prelude::*;
 use crate::evaluation::assessment::difference::within_budget;
 use crate::evaluation::assessment::risks::Risk;
-use crate::evaluation::numbers::{Figure, by_distance, changes};
+use crate::evaluation::numbers::{Amount, Better, Figure, by_distance, changes};
 use crate::evaluation::rules::Severity;
 use crate::evaluation::rules::{Counts, Finding, Fix, Grade, Listed, Touches, UNSTATED, by_rule};
 use crate::model::brief::Date;
@@ -367,7 +367,12 @@ fn effect(page: &mut Page, before: &[Figure], after: &[Figure]) {
     let Some((before, after)) = worst else { return };
     let name = before.at.id.map_or_else(|| before.at.kind.to_owned(), |id| id.to_string());
     let limit = if (before.id, before.part) == ("D20", "load") { "capacity" } else { "target" };
-    let target = |f: &Figure| f.target.as_ref().map_or_else(String::new, |target| format!(", {limit} {target}"));
+    let target = |f: &Figure| match &f.target {
+        // Full utilisation is no aim.
+        Some(full @ Amount::Share(1.0)) if f.better == Better::Lower => format!(", limit {full}"),
+        Some(target) => format!(", {limit} {target}"),
+        None => String::new(),
+    };
     let moved = if after.target == before.target { String::new() } else { target(after) };
     let (still, until) = match missed(after) {
         true if limit == "capacity" && budgeted.contains(&after.at) => ("", ", until a retry budget takes effect"),
