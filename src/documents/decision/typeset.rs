@@ -68,13 +68,21 @@ pub(crate) fn consequence(w: &System<'_>, risk: &Risk) -> String {
     consequence_before(w, risk, &[])
 }
 
+/// The most findings of other rules that one risk spells out.
+const FURTHER_HARMS: usize = 4;
+
 /// The same in front of a list of steps, which it does not repeat.
 pub(crate) fn consequence_before(w: &System<'_>, risk: &Risk, steps: &[Phrase]) -> String {
     let harm = risk.consequence(w);
     let mut sentences = vec![sentence(w, if steps.is_empty() { harm } else { harm.without_details() })];
     sentences.extend(risk.elsewhere(w).map(|others| sentence(w, &others)));
-    for further in risk.further_harms(w).into_iter().take(2) {
-        sentences.push(sentence(w, phrase!("also, {further}")));
+    let further = risk.further_harms(w);
+    for harm in further.iter().take(FURTHER_HARMS) {
+        sentences.push(sentence(w, phrase!("also, {harm}")));
+    }
+    if further.len() > FURTHER_HARMS {
+        let others = crate::text::count((further.len() - FURTHER_HARMS) as u64, "further finding");
+        sentences.push(sentence(w, phrase!("the fix also removes {others}, which the record lists")));
     }
     sentences.join(" ").trim_start().to_owned()
 }
@@ -167,7 +175,7 @@ fn quantity(word: &str) -> Option<String> {
     Some(match unit {
         "" | "/s" | "/min" | "/h" | "/d" => number + unit,
         "h" if value >= 72.0 && value % 24.0 == 0.0 => format!("{} days", value / 24.0),
-        "ms" | "s" | "min" | "h" => format!("{number} {unit}"),
+        "us" | "ms" | "s" | "min" | "h" => format!("{number} {unit}"),
         "d" => crate::text::count(number, "day"),
         _ => return None,
     })

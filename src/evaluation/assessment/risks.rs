@@ -4,8 +4,8 @@ use super::failures::Row;
 use crate::collect::CollectVec;
 use crate::evaluation::rules::wording::{deepest_call, name_of};
 use crate::evaluation::rules::{
-    BROKEN_CHECK, BROKEN_WITH_CHANGES, CONTRADICTED, Finding, FindingSummaries, Fix, FixWords, Grade, Listed,
-    PromiseKind, Recommender, Topic, Touches, Trial, VIOLATED, by_rule,
+    BROKEN_CHECK, BROKEN_WITH_CHANGES, CONTRADICTED, Finding, FindingSummaries, FindingSummary, Fix, FixWords, Grade,
+    Listed, PromiseKind, Recommender, STOPPED, Topic, Touches, Trial, VIOLATED, by_rule,
 };
 use crate::model::brief::states::Stage;
 use crate::model::brief::{Brief, Date, Edit, Id, OptionVerdict};
@@ -101,11 +101,25 @@ impl Risk {
             // A counterexample is too long for a clause.
             let has_numbers =
                 finding.grade() == Grade::Error && finding.story().is_none() && finding.rule != &CONTRADICTED;
-            if headline != self.headline(w) {
-                all.entry(headline.clone()).or_insert(if has_numbers { finding.message() } else { headline });
+            if headline == self.headline(w) {
+                continue;
             }
+            let text = if !has_numbers {
+                headline.clone()
+            } else if finding.at.first() == self.lead().at.first() {
+                finding.message_without_subject()
+            } else {
+                finding.message()
+            };
+            all.entry(headline).or_insert(text);
         }
         all.into_values().collect()
+    }
+
+    /// Whether its text has the arithmetic of a finding. A warning of another rule appears only by its headline.
+    pub fn prints_numbers_of(&self, key: &FindingSummary) -> bool {
+        let own = self.findings.iter().find(|finding| key.id() == (finding.rule.id, &finding.at[..]));
+        own.is_some_and(|finding| finding.rule == self.lead().rule || finding.grade() == Grade::Error)
     }
 
     /// Whether one of its findings is about an entity, or about an operation of it, and is `wanted`.
@@ -269,8 +283,12 @@ fn absorb(risks: &mut Vec<Risk>, place: usize, trial: &Recommender<'_>) -> bool 
     let Some(fix) = risks[place].fix.clone().filter(is_repair) else { return false };
     // An earlier risk that has a repair keeps it, unless the two would give one field two values.
     let lacks_repair = |risk: &Risk| !risk.fix.as_ref().is_some_and(|own| is_repair(own) && !conflict(own, &fix));
-    let candidates: Vec<usize> =
+    let mut candidates: Vec<usize> =
         (0..risks.len()).filter(|other| *other > place || *other < place && lacks_repair(&risks[*other])).collect_vec();
+    // That rule leaves out symptoms, so two of its findings have two causes.
+    if risks[place].lead().rule == &STOPPED {
+        candidates.retain(|other| risks[*other].lead().rule != &STOPPED);
+    }
     if candidates.is_empty() {
         return false;
     }

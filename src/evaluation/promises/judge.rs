@@ -196,6 +196,11 @@ impl<'a> Judge<'a> {
         {
             findings.order_by_key(|(finding, _)| !(is_about(finding, first) && explains(finding)));
         }
+        // A finding about a failure does not explain the peak, even if it is about the same part.
+        let is_of_load = |finding: &FindingSummary| finding.rule.breaks.contains(&PromiseKind::Load);
+        if subject.kind == PromiseKind::Load && findings.iter().any(|(f, _)| is_of_load(f) && f.grade().is_proven()) {
+            findings.retain(|(f, _)| is_of_load(f) || !f.rule.breaks.iter().any(|kind| kind.is_failure()));
+        }
         let refuted = matches!(&evidence, Evidence::Refuted { inputs, .. } if inputs.is_proven());
         let (mut waits_for, mut conditions) = (Vec::new(), Vec::new());
         let (state, evidence) = if refuted || is_proven(&findings) {

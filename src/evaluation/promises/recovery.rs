@@ -33,11 +33,12 @@ fn of_fault(w: &System<'_>, tried: &Tried, is_subject: bool) -> Evidence {
             Evidence::NoMethod(phrase!("a short simulation ends before it recovers; run `dsbench simulate`"))
         }
         Outcome::Open(fields) if is_subject => Evidence::pending(waiting_for(fields)),
-        // Most clients retry a timeout, so a recovery that may depend on the opposite shows nothing.
+        // Most clients have a timeout and retry it, so a recovery that may depend on the opposite shows nothing.
         Outcome::Open(fields) => {
             let is_of_requests =
                 |at: &&FieldRef| w.call(at.name()).and_then(|call| call.caller()).is_some_and(|s| !s.only_consumes());
-            Evidence::pending(waiting_for(fields.iter().filter(|at| at.field == "retry_on").filter(is_of_requests)))
+            let of_retries = fields.iter().filter(|at| matches!(at.field, "retry_on" | "timeout"));
+            Evidence::pending(waiting_for(of_retries.filter(is_of_requests)))
         }
         Outcome::NotChecked(why) if is_subject => Evidence::NoMethod(why.as_str().into()),
         Outcome::Recovers(ms, thanks_to) if is_subject => {

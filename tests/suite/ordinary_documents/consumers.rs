@@ -221,7 +221,10 @@ fn the_late_messages_of_a_peak_are_counted_against_the_budget() {
     }
     let (text, record) = crate::page::exported(&brief.replace("'2h'", "'5h'"));
     assert_has(&record, &["**no**  | after a burst, the wait in jobs is 100min"]);
-    assert_has(&text, &["5 min | **Broken** (risk 2)", "**Two risks"]);
+    assert_has(
+        &text,
+        &["5 min | **Broken**: one peak uses at least 198% of the error budget of 30 days (risk 2)", "**Two risks"],
+    );
 }
 
 #[test]

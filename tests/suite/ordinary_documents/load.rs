@@ -24,7 +24,7 @@ fn requests_that_can_wait_for_a_thread_do_not_fail_by_chance() {
             &with_threads(threads, 3 * ms, "waits = true", &[]),
             &[
                 "`tracker` runs short of threads.** 800/s x",
-                "low load) | All requests wait longer and longer for a thread",
+                "low load) | **All requests wait longer and longer for a thread** (risk 2)",
             ],
         );
     }

@@ -2,6 +2,7 @@
 
 mod availability;
 mod causes;
+mod cited;
 mod conditions;
 mod fixes;
 mod full_parts;

@@ -4,7 +4,7 @@ use super::{Page, line, paragraphs, table};
 use crate::collect::CollectVec;
 use crate::documents::decision::prose::sentence;
 use crate::documents::export::escape::{code, markdown};
-use crate::evaluation::assessment::failures::Row;
+use crate::evaluation::assessment::failures::{Kind, Row};
 use crate::evaluation::assessment::open_questions::open_questions;
 use crate::model::brief::OpenQuestion;
 use crate::model::brief::field_names::fields_in_words;
@@ -24,8 +24,9 @@ pub(in crate::documents::export) fn failures(p: &Page<'_>, wanted: impl Fn(&Row)
     shown.truncate(shown.len() - omitted);
     shown.order_by_key(|(place, _)| *place);
     let rows = shown.iter().map(|(_, row)| {
-        // The risk of a part has its own arithmetic, while that of a place can be about another one.
-        let is_told = row.causes.iter().all(|(_, part)| part.is_some())
+        // The risk of a part has its own arithmetic. That of an instance or a place can be about another failure.
+        let is_told = !row.is_peak()
+            && row.causes.iter().all(|(kind, part)| part.is_some() && *kind != Kind::Instance)
             && p.design.risks().iter().any(|risk| risk.harms_users_in(row, w));
         let because = match &row.effect.because {
             Some(why) if !is_told => format!(". {}", p.cell(why)),

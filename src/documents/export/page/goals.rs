@@ -67,13 +67,10 @@ fn result(p: &Page<'_>, goal: &Goal<'_>) -> String {
             let risks = p
                 .risks_named_after(has_reason, is_behind)
                 .or_else(|| goal.promises[0].is_waived.then(|| "accepted".to_owned()));
-            // A risk has its own arithmetic; only the case that breaks a tolerated failure is news.
-            let state =
-                if goal.promises[0].at.kind == "failure" || risks.as_ref().is_none_or(|risks| risks == "accepted") {
-                    with_reason("**Broken**")
-                } else {
-                    "**Broken**".to_owned()
-                };
+            // The case that breaks a tolerated failure is news. Other arithmetic is not, if a risk prints it.
+            let is_printed = |risk: &Risk| keys.clone().any(|key| risk.prints_numbers_of(key));
+            let is_told = goal.promises[0].at.kind != "failure" && p.design.risks().iter().any(is_printed);
+            let state = if is_told { "**Broken**".to_owned() } else { with_reason("**Broken**") };
             let findings = p.design.risks().iter().flat_map(|risk| &risk.findings);
             let mut causes = findings.filter(|f| keys.clone().any(|key| key.id() == (f.rule.id, &f.at[..]))).peekable();
             let is_passing = goal.kind() != Kind::Move && causes.peek().is_some() && causes.all(Finding::is_passing);

@@ -3,7 +3,7 @@
 use super::cases::{self, Case, Kind};
 use super::{Assumption, Row, judged, merged, peak};
 use crate::evaluation::numbers::prelude::*;
-use crate::evaluation::numbers::served::{self, Model};
+use crate::evaluation::numbers::served::{self, Model, tolerance::tolerance};
 use crate::order::Order;
 
 /// The most cases that are calculated; each takes a walk through the whole system.
@@ -24,7 +24,8 @@ fn is_candidate(w: &System<'_>, case: &Case) -> bool {
     };
     match case.kind {
         Kind::Instance => {
-            *s.stated().replicas() == Some(1) || w.queues().any(|q| q.worker().is_some_and(|own| own.at == part))
+            let is_consumer = w.queues().any(|q| q.worker().is_some_and(|own| own.at == part));
+            *s.stated().replicas() == Some(1) || is_consumer || breaks_goal_on_machines(w, &part)
         }
         Kind::Hangs if w.calls_to(s.id).any(|call| call.is_optional() && outlasts_objective(w, &call)) => true,
         // Its callers may do without it.
@@ -33,6 +34,15 @@ fn is_candidate(w: &System<'_>, case: &Case) -> bool {
                 || case.kind == Kind::Down && w.calls_to(s.id).any(|call| call.is_awaited() && call.is_optional())
         }
     }
+}
+
+/// Whether a part is known not to survive the tolerated loss of a machine.
+fn breaks_goal_on_machines(w: &System<'_>, part: &FieldRef) -> bool {
+    let of_machines = w.failures().filter(|failure| *failure.stated().mode() == Some(FailureMode::NodeLoss));
+    let mut harms = of_machines.filter_map(|failure| tolerance(&failure)).flat_map(|found| &found.harms);
+    // The pools of its calls shrink with it.
+    let is_own = |at: &FieldRef| at == part || super::reported::owner(at, w) == Some(*part);
+    harms.any(|harm| is_own(&harm.at) && harm.trace.is_proven())
 }
 
 /// Whether requests that wait for a call until its timeout miss a latency objective.

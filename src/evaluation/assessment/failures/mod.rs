@@ -5,6 +5,7 @@ mod cases;
 pub(super) mod data;
 mod locks;
 mod main;
+mod messages;
 mod reported;
 pub(super) mod users;
 
@@ -174,14 +175,13 @@ fn collapses(w: &System<'_>, case: &Case) -> bool {
 
 /// The row of the peak itself, if that fails requests or leaves a backlog.
 fn peak(w: &System<'_>) -> Option<Row> {
+    let fails_requests = healthy(w).deciding().iter().any(|limit| limit.is_of_load());
+    if !fails_requests && healthy(w).backlogs.is_empty() {
+        return None;
+    }
     let title =
         if is_overloaded(w) { phrase!("{AT_PEAK} (the other rows are for a low load)") } else { Phrase::from(AT_PEAK) };
-    let fails_requests = healthy(w).deciding().iter().any(|limit| limit.is_of_load());
-    (fails_requests || !healthy(w).backlogs.is_empty()).then(|| Row {
-        ids: vec!["peak".to_owned()],
-        failures: vec![title],
-        ..row(w, &World::default(), healthy(w), false)
-    })
+    Some(Row { ids: vec!["peak".to_owned()], failures: vec![title], ..row(w, &World::default(), healthy(w), false) })
 }
 
 const AT_PEAK: &str = "the load is at its peak";
@@ -232,6 +232,11 @@ fn named(row: Row, alike: &[&Case], all: &[Case], remark: &dyn Fn(&Case) -> &'st
 }
 
 impl Row {
+    /// Whether it is the row of the peak, in which nothing has failed.
+    pub fn is_peak(&self) -> bool {
+        self.causes.is_empty()
+    }
+
     /// "billing is down, or zone eu/a fails".
     pub fn condition(&self) -> Phrase {
         self.failures.iter().joined(", or ")

@@ -3,8 +3,9 @@
 use super::{Harm, Kind, Row};
 use crate::evaluation::assessment::risks::is_unsafe_repeat;
 use crate::evaluation::numbers::prelude::*;
+use crate::evaluation::numbers::served::Lacking;
 use crate::evaluation::rules::wording::deepest_call;
-use crate::evaluation::rules::{Concern, Finding, PromiseKind, Topic};
+use crate::evaluation::rules::{Concern, Finding, PromiseKind, STOPPED, Topic};
 
 impl Row {
     pub fn shows_data_harm_of(&self, finding: &Finding, w: &System<'_>) -> bool {
@@ -35,6 +36,12 @@ impl Row {
             && self.causes.iter().any(|(kind, _)| bears_on(finding, *kind, w))
     }
 
+    /// Whether a finding is about the part that is short of something here, or about its threads, limiters or pools.
+    fn is_caused_by_limit_of(&self, finding: &Finding, w: &System<'_>) -> bool {
+        let Some(culprit) = self.culprit.filter(|culprit| culprit.lacks != Lacking::Availability) else { return false };
+        is_about(finding, &culprit.part) || finding.at.iter().any(|at| owner(at, w) == Some(culprit.part))
+    }
+
     /// Whether the calls of a finding make users wait in this row.
     fn waits_by(&self, finding: &Finding) -> bool {
         let mut calls = finding.at.iter().filter(|at| at.kind == "call");
@@ -46,17 +53,22 @@ impl Row {
     }
 
     pub fn shows_user_harm_of(&self, finding: &Finding, w: &System<'_>) -> bool {
+        // A part that lacks something at the peak still does so after a loss.
+        let is_short = finding.rule.breaks.contains(&PromiseKind::Load) && self.is_caused_by_limit_of(finding, w);
+        if self.is_peak() {
+            return is_short;
+        }
         self.causes.iter().any(|(kind, part)| match (kind, part) {
             (Kind::Hangs, Some(part)) => self.waits_by(finding) && waits_for(finding, part, w),
             (Kind::Machine, Some(part)) => {
                 self.effect.is_harmful && is_about(finding, part) && stops(finding) && bears_on(finding, *kind, w)
             }
-            (Kind::Zone | Kind::Region, _) => {
+            (Kind::Instance | Kind::Zone | Kind::Region, _) => {
                 let mut culprits = self.culprit.iter().map(|culprit| &culprit.part).chain(&self.further);
-                culprits.any(|part| is_about(finding, part))
-                    && self.effect.is_tolerated
-                    && finding.rule.breaks.contains(&PromiseKind::of_failure(kind.mode()))
-                    && bears_on(finding, *kind, w)
+                let is_cause = culprits.any(|part| is_about(finding, part)) || self.is_caused_by_limit_of(finding, w);
+                let is_of_loss =
+                    finding.rule == &STOPPED || finding.rule.breaks.contains(&PromiseKind::of_failure(kind.mode()));
+                self.effect.is_tolerated && (is_short || is_cause && is_of_loss && bears_on(finding, *kind, w))
             }
             _ => false,
         })
@@ -65,6 +77,17 @@ impl Row {
 
 fn is_about(finding: &Finding, entity: &FieldRef) -> bool {
     finding.at.iter().any(|at| at.kind == entity.kind && at.id == entity.id)
+}
+
+/// The service that has a limit or a limiter, or that makes a call.
+pub(super) fn owner(at: &FieldRef, w: &System<'_>) -> Option<FieldRef> {
+    let place = match at.kind {
+        "limit" => w.limit(at.name())?.stated().service().as_ref()?.id,
+        "limiter" => w.limiter(at.name())?.stated().on().as_ref()?.id,
+        "call" => return Some(w.call(at.name())?.caller()?.at),
+        _ => return None,
+    };
+    Some(w.service(&place).or_else(|| w.call(&place)?.caller())?.at)
 }
 
 /// Whether a finding is about the calls that wait for a part.

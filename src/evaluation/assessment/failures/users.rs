@@ -1,11 +1,11 @@
 //! The effect of a world on the requests of users, in words.
 
-use super::locks;
+use super::{locks, messages};
 use crate::evaluation::numbers::outcome::{Event, Lack, Lost, Outcome, Writes};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::tolerance::demotion;
 use crate::evaluation::numbers::served::{
-    Backlog, Cause, Culprit, FailingCall, Lacking, Limit, Model, Requests, Served, Slowdown, Stop, Struck, Unit, World,
+    Cause, Culprit, FailingCall, Lacking, Limit, Model, Requests, Served, Slowdown, Stop, Struck, Unit, World, demand,
     healthy, hot_share, instance_inputs, misdirected, misdirected_below, steering_ms, still_reads, workloads_of,
 };
 use crate::model::system::callees::EdgeKind;
@@ -13,7 +13,7 @@ use crate::model::system::loss::Part;
 use crate::text::number::{per_s, roughly, significant, whole_percent};
 
 /// Smaller changes of a share are not reported.
-const NOTICEABLE: f64 = 1e-3;
+pub(super) const NOTICEABLE: f64 = 1e-3;
 
 #[derive(Debug, Default)]
 pub(in crate::evaluation::assessment) struct Seen {
@@ -127,12 +127,12 @@ pub(super) fn seen(w: &System<'_>, world: &World, result: &Served) -> Seen {
             matches!(field.field, "placement" | "replication.placement" | "replicas" | "replication.n")
         });
     }
-    parts.extend(delayed(w, result));
+    parts.extend(messages::delayed(w, result));
     parts.extend(locks::orphaned(w, result));
     if own.is_harmful {
         own.culprit = result.culprit(w, &causes);
     }
-    own.because = own.because.or_else(|| misses(w, result));
+    own.because = own.because.or_else(|| misses(w, world, result));
     let worst = result.requests.iter().min_by(|a, b| a.least_good.total_cmp(&b.least_good));
     let good = worst.filter(|_| own.is_harmful || is_known && is_placed).map(|worst| {
         // While a hang lasts, the queue for the threads can grow until no request is served in time.
@@ -435,7 +435,9 @@ pub(super) fn without_leader(d: &DatasetView<'_>, struck: &Struck) -> Option<Out
 
 /// The requests that go to a lost place until that is noticed, if some workload does better afterwards.
 fn rerouted(w: &System<'_>, world: &World, result: &Served) -> Option<Phrase> {
-    world.events.iter().any(|(event, _)| matches!(event, Event::Places(_) | Event::Partition(..))).then_some(())?;
+    if !world.events.iter().any(|(event, _)| matches!(event, Event::Places(_) | Event::Partition(..))) {
+        return None;
+    }
     let failing = result.requests.iter().map(|own| 1.0 - own.least_good).reduce(f64::min).unwrap_or(0.0);
     let (entry, lost) = most_misdirected(w, world, result).filter(|(_, lost)| *lost > failing)?;
     // Each lost zone is taken to be the fullest.
@@ -448,11 +450,11 @@ fn rerouted(w: &System<'_>, world: &World, result: &Served) -> Option<Phrase> {
 
 /// The entry with the largest share of requests that reach a lost instance, there or further down.
 fn most_misdirected(w: &System<'_>, world: &World, result: &Served) -> Option<(usize, f64)> {
-    // Calls are taken to stay in their region, and to cross its zones.
+    // Calls cross the zones of their region, and leave it only to reach instances where their entry has none.
     let crosses = world.events.iter().all(|(event, _)| !event.is_of_region());
     let lost = |entry: usize| {
         let at_entry = misdirected(w, world, &result.state, entry);
-        let below = if crosses { misdirected_below(w, &result.state, entry) } else { 0.0 };
+        let below = if crosses || at_entry <= 0.0 { misdirected_below(w, &result.state, entry) } else { 0.0 };
         (entry, at_entry + (1.0 - at_entry) * below)
     };
     let entries: indexmap::IndexSet<usize> = w.graph.reach.iter().filter_map(|reach| reach.entry).collect();
@@ -494,73 +496,25 @@ fn too_slow(w: &System<'_>, result: &Served) -> Phrase {
 }
 
 /// The load on the store behind a cache that answers nothing.
-fn misses(w: &System<'_>, result: &Served) -> Option<Phrase> {
+fn misses(w: &System<'_>, world: &World, result: &Served) -> Option<Phrase> {
     let network = w.network();
-    let is_lost = |at: &FieldRef| network.part(at).is_some_and(|part| result.state.conditions[part].stop.is_some());
-    w.caches().filter(|cache| is_lost(&cache.at)).find_map(|cache| {
-        let backing = cache.backing()?;
-        let store = backing.service.map(|s| s.at).or(backing.dataset.map(|d| d.at))?;
-        let [now, usual] = [result, healthy(w)].map(|own| network.part(&store).map_or(0.0, |part| own.admitted[part]));
-        (now > 1.01 * usual).then(|| phrase!("{} gets {} instead of {}", store.name(), per_s(now), per_s(usual)))
-    })
-}
-
-/// The messages that are processed late.
-fn delayed(w: &System<'_>, result: &Served) -> Option<Phrase> {
-    let queues: indexmap::IndexSet<&Name> = result.backlogs.iter().map(|backlog| backlog.queue.name()).collect();
-    if !queues.is_empty() {
-        let is_consumer =
-            |limit: &&Limit| result.backlogs.iter().any(|own| own.consumer == w.network().parts[limit.part]);
-        let stuck = result
-            .limits
-            .iter()
-            .filter(|limit| !limit.is_needed)
-            .filter(is_consumer)
-            .filter_map(Limit::exhausted_after)
-            .reduce(f64::min);
-        let stuck = stuck.map_or_else(Phrase::new, |ms| phrase!(", and after {} no worker is free", show_ms(ms)));
-        let is_blocked = result.backlogs.iter().any(|backlog| blocks_others(w, backlog));
-        let blocked = if is_blocked { "; one that is retried holds up its whole partition" } else { "" };
-        let is_given_up = |backlog: &Backlog| {
-            backlog.is_redelivered && w.queue(backlog.queue.name()).is_some_and(|q| !keeps_failing_messages(&q))
-        };
-        let end = if result.backlogs.iter().any(is_given_up) {
-            "; those that use up their deliveries are not processed"
+    for cache in w.caches() {
+        if network.part(&cache.at).is_none_or(|part| result.state.conditions[part].stop.is_none()) {
+            continue;
+        }
+        let store = cache.backing().and_then(|own| own.service.map(|s| s.at).or(own.dataset.map(|d| d.at)));
+        let Some(part) = store.and_then(|at| network.part(&at)) else { continue };
+        // Requests that find no thread by chance may wait for one, so the table of capacity counts them too.
+        let [now, usual] = if result.limits.iter().any(|limit| limit.is_chance) {
+            [world, &World::default()].map(|own| demand(w, own).parts[part].admitted)
         } else {
-            ""
+            [result, healthy(w)].map(|own| own.admitted[part])
         };
-        return Some(phrase!("messages wait in {}{stuck}{blocked}{end}", Phrase::listed(queues, 3)));
+        if now > 1.01 * usual {
+            return Some(phrase!("{} gets {} instead of {}", network.parts[part].name(), per_s(now), per_s(usual)));
+        }
     }
-    let (network, conditions) = (w.network(), &result.state.conditions);
-    let consumed = network.edges.iter().filter(|edge| network.parts[edge.from].kind == "queue");
-    let late: indexmap::IndexSet<&Name> = consumed
-        .filter(|edge| conditions[edge.to].left < 1.0 && conditions[edge.from].stop.is_none())
-        .map(|edge| network.parts[edge.from].name())
-        .filter(|id| w.queue(id).is_some_and(|q| super::data::keeps_unfinished(&q)))
-        .collect();
-    let by = late.first().filter(|_| late.len() == 1).and_then(|id| takeover_delay(&w.queue(id)?)).unwrap_or_default();
-    (!late.is_empty()).then(|| phrase!("unfinished messages of {} are late{by}", Phrase::listed(late, 3)))
-}
-
-fn keeps_failing_messages(q: &QueueView<'_>) -> bool {
-    *q.stated().dlq() != Some(true)
-        && !matches!(q.stated().max_receives(), Some(Or::A(_)))
-        && q.delivery().value != Some(Delivery::AtMostOnce)
-}
-
-/// Whether only some messages of a log fail, and nothing is stated that sets them aside.
-fn blocks_others(w: &System<'_>, backlog: &Backlog) -> bool {
-    let Some(q) = w.queue(backlog.queue.name()).filter(QueueView::is_log) else { return false };
-    backlog.is_redelivered && backlog.share < 1.0 - NOTICEABLE && keeps_failing_messages(&q)
-}
-
-/// The time until another consumer gets the messages of a lost one, as the end of a clause.
-fn takeover_delay(q: &QueueView<'_>) -> Option<Phrase> {
-    if let Some(hidden) = q.stated().visibility() {
-        return Some(phrase!(" by up to {hidden}"));
-    }
-    let (timeout, setting) = q.topic()?.replication().fact(|fact| fact.consumer_timeout.as_ref())?;
-    Some(phrase!(" by {} or more (`{setting}`)", show_ms(timeout.ms())))
+    None
 }
 
 /// Adds the fields that can make the result worse. Returns whether the instances that are left are known.
@@ -592,4 +546,13 @@ fn open_answers(w: &System<'_>, world: &World, result: &Served, fields: &mut Vec
     }
     fields.extend(result.doubts.iter().filter(|(part, _)| model.is_needed[*part]).map(|(_, field)| *field));
     is_placed
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_share_has_two_digits() {
+        let shown = [0.00123, 0.0617, 0.0996, 0.1234, 0.996].map(super::share);
+        assert_eq!(shown, ["0.12%", "6.2%", "10%", "12%", "100%"]);
+    }
 }
