@@ -41,6 +41,12 @@ fn unknown_retries_and_the_wait_for_a_full_pool_are_conditions() {
     };
     assert_says(&pooled("")["users"], "includes the wait for its pool, which is full");
     assert_eq!(pooled("max_pending = 0\n")["assumed"], json!([]));
+    let second =
+        "[call.more]\nfrom = 'api'\nto = 'db'\ntimeout = '1s'\nattempts = 1\nper_request = 0.2\nmax_concurrency = 5\n";
+    assert_says(
+        &pooled(second)["users"],
+        "(if the timeout of each call from api to db includes the wait for its pool, which is full)",
+    );
 }
 
 #[test]

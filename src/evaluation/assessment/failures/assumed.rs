@@ -199,17 +199,18 @@ pub(super) fn condition(w: &System<'_>, assumed: &[Assumption]) -> Phrase {
     let mut in_lost = Vec::new();
     let mut clauses = Vec::new();
     for assumption in assumed {
+        let named = |call| call_in_words(w, call, assumption, assumed);
         match *assumption {
             Assumption::FirstRegion(part) => in_first.push(part.name()),
             Assumption::InLostZone(part) => in_lost.push(part.name()),
             Assumption::EmptyCache(cache) => clauses.push(phrase!("the cache {} answers none of them", cache.name())),
             Assumption::OneAttempt(_) | Assumption::NoBackoff(_) => {}
             Assumption::NoWaitForRetry(call) => {
-                clauses.push(phrase!("{} is retried without a backoff, which would hold threads", call.name()));
+                clauses.push(phrase!("{} is retried without a backoff, which would hold threads", named(call)));
             }
-            Assumption::NoHiddenRetries(call) => clauses.push(phrase!("the client of {} does not retry", call.name())),
+            Assumption::NoHiddenRetries(call) => clauses.push(phrase!("the client of {} does not retry", named(call))),
             Assumption::TimedPoolWait(call) => {
-                clauses.push(phrase!("the timeout of {} includes the wait for its pool, which is full", call.name()));
+                clauses.push(phrase!("the timeout of {} includes the wait for its pool, which is full", named(call)));
             }
         }
     }
@@ -219,7 +220,22 @@ pub(super) fn condition(w: &System<'_>, assumed: &[Assumption]) -> Phrase {
             clauses.insert(0, phrase!("{} {run} {place}", Phrase::listed(names, NAMED)));
         }
     }
-    if clauses.is_empty() { Phrase::new() } else { phrase!(" (if {})", clauses.joined(", and if ")) }
+    let clauses: indexmap::IndexSet<Phrase> = clauses.into_iter().collect();
+    if clauses.is_empty() { Phrase::new() } else { phrase!(" (if {})", clauses.iter().joined(", and if ")) }
+}
+
+/// A document names a call by its ends, so calls with the same ends and the same assumption get one name.
+fn call_in_words(w: &System<'_>, call: FieldRef, own: &Assumption, all: &[Assumption]) -> Phrase {
+    let ends = |at: FieldRef| {
+        let call = w.call(at.name())?;
+        Some((call.caller()?.at, call.callee()?.at))
+    };
+    let kind = std::mem::discriminant;
+    let is_twin = |other: &Assumption| other != own && kind(other) == kind(own) && ends(other.field()) == ends(call);
+    match ends(call) {
+        Some((from, to)) if all.iter().any(is_twin) => phrase!("each call from {} to {}", from.name(), to.name()),
+        _ => Phrase::of(call.name()),
+    }
 }
 
 fn only_in_first_region(w: &System<'_>) -> Phrase {
