@@ -212,3 +212,18 @@ fn a_cache_counts_once_where_a_call_has_the_name_of_its_service() {
         }
     }
 }
+
+#[test]
+fn a_row_gives_no_waiting_time_for_a_service_that_is_just_full() {
+    // Four instances of 225/s handle exactly the peak.
+    for (each, has_time) in [("225/s", false), ("226/s", false), ("900/s", true)] {
+        let brief = shop(
+            each,
+            "dataset.db = { product = 'postgresql', replication = { n = 1, placement = ['eu/a'] } }
+            call.db = { from = 'api', to = 'db', timeout = '1s', attempts = 1, per_request = 0.2 }",
+        );
+        let users = row(&brief, "lost/zone.eu/a")["users"].to_string();
+        assert!(users.contains("20% of the requests fail"), "{users}");
+        assert_eq!(users.contains("fail after"), has_time, "{users}");
+    }
+}

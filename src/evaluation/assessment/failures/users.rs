@@ -5,10 +5,12 @@ use crate::evaluation::numbers::outcome::{Event, Lack, Lost, Outcome, Writes};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::tolerance::demotion;
 use crate::evaluation::numbers::served::{
-    Cause, Culprit, FailingCall, Lacking, Limit, Model, Requests, Served, Slowdown, Stop, Struck, Unit, World, demand,
-    healthy, hot_share, instance_inputs, misdirected, misdirected_below, steering_ms, still_reads, workloads_of,
+    Cause, Culprit, FailingCall, Lacking, Limit, Model, Requests, SATURATED, Served, Slowdown, Stop, Struck, Unit,
+    World, demand, healthy, hot_share, instance_inputs, misdirected, misdirected_below, steering_ms, still_reads,
+    workloads_of,
 };
 use crate::model::system::callees::EdgeKind;
+use crate::model::system::load::exceeds;
 use crate::model::system::loss::Part;
 use crate::text::number::{per_s, roughly, significant, whole_percent};
 
@@ -259,10 +261,16 @@ fn of_workload(w: &System<'_>, result: &Served, own: &Requests, limits: &[&Limit
         }
         // The time would be that of a queue, which requests that all fail anyway need not build.
         _ if own.good < NOTICEABLE && result.limits.iter().any(Limit::is_overload) => phrase!("fail"),
+        // The queue of a part that is just full has no mean length.
+        _ if is_just_full(result) => phrase!("fail"),
         _ if lacks_backoff(w, result) || lacks_quorum(result) => phrase!("fail"),
         (_, ms) => phrase!("fail after {}", show_ms(ms)),
     };
     (amount, verb)
+}
+
+fn is_just_full(result: &Served) -> bool {
+    result.utilisation.iter().flatten().any(|used| *used >= SATURATED && !exceeds(*used, 1.0))
 }
 
 /// Some products then reject a request at once, and others let it wait.
