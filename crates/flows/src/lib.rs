@@ -14,6 +14,7 @@ pub mod syntax;
 
 pub use compile::{compile, printing};
 pub use compiled::Program;
+pub use dsbench_core::flows::caption::Caption;
 pub use dsbench_core::flows::error::{Error, Position, Source};
 pub use dsbench_core::flows::machine::{Actor, Assumption, Cause, Ending, Event, Fault, Place, Reductions, script};
 pub use dsbench_core::flows::program::{Step, StepId};

@@ -15,7 +15,7 @@ pub(crate) struct Counterexample<'a> {
 #[derive(Serialize)]
 struct Step<'a> {
     run: Option<&'a str>,
-    text: &'a str,
+    text: String,
     fault: Option<&'static str>,
     line: Option<usize>,
 }
@@ -24,7 +24,7 @@ impl<'a> Counterexample<'a> {
     pub fn new(story: &'a Story, lines: &Lines<'_>) -> Self {
         let steps = story.events.iter().map(|event| Step {
             run: event.actor.map(|actor| story.actors[actor].as_str()),
-            text: &event.text,
+            text: event.text.to_string(),
             fault: event.fault.map(dsbench_flows::Fault::word),
             line: event.spot.and_then(|spot| place(spot, lines)).map(|(line, _)| line),
         });

@@ -143,7 +143,11 @@ pub(super) fn gap(program: &Program, gap: &Gap) -> String {
 
 fn guard_in_words(program: &Program, step: usize) -> String {
     let step = &program.steps[step];
-    let text = if step.summary == "if" { step.text.trim_end_matches(':') } else { &step.summary };
+    let text = if step.summary.is_keyword("if") {
+        step.text.trim_end_matches(':').to_owned()
+    } else {
+        step.summary.to_string()
+    };
     format!("\"{text}\" in {}", program.design.flows[step.flow].name)
 }
 

@@ -22,7 +22,7 @@ impl Story {
         }
         for (number, event) in self.events.iter().enumerate() {
             let start = MARGIN + event.actor.unwrap_or_default() * step;
-            let text = if event.actor.is_some() { event.text.clone() } else { format!("-- {} --", event.text) };
+            let text = if event.actor.is_some() { event.text.to_string() } else { format!("-- {} --", event.text) };
             let mut margin = format!("{:<3}{}", number + 1, if event.fault.is_some() { "!" } else { "" });
             for part in wrap(&text, cells.saturating_sub(start), "  ") {
                 lines.push(format!("{:start$}{part}", std::mem::take(&mut margin)));

@@ -141,25 +141,24 @@ impl Sequence {
             let (own, next) = (&story.events[number], story.events.get(number + 1)?);
             if own.actor == next.actor { own.start_values.as_deref() } else { None }
         };
-        let rows =
-            story.events.iter().enumerate().filter(|(number, _)| start(*number).is_none()).map(|(number, event)| {
-                let on_part =
-                    event.text.split_once(": ").filter(|(part, _)| event.spot.is_some() && !part.contains(' '));
-                let (shape, text) = match on_part {
-                    _ if event.fault.is_some() => (Shape::Fault, event.text.as_str()),
-                    Some((part, text)) => {
-                        let lane = runs + parts.insert_full(part.to_owned()).0;
-                        (if event.is_read { Shape::Reply(lane) } else { Shape::Request(lane) }, text)
-                    }
-                    None => (Shape::Note, event.text.as_str()),
-                };
-                let text = number
-                    .checked_sub(1)
-                    .and_then(start)
-                    .map_or_else(|| text.to_owned(), |values| format!("{text} (with {values})"));
-                Row { shape, text, depth: 0, event: number, run: event.actor, spot: event.spot }
-            });
-        let rows = rows.collect_vec();
+        let mut rows = Vec::new();
+        for (number, event) in story.events.iter().enumerate() {
+            if start(number).is_some() {
+                continue;
+            }
+            let (shape, mut text) = match &event.text.part {
+                _ if event.fault.is_some() => (Shape::Fault, event.text.to_string()),
+                Some(part) if event.spot.is_some() => {
+                    let lane = runs + parts.insert_full(part.clone()).0;
+                    (if event.is_read { Shape::Reply(lane) } else { Shape::Request(lane) }, event.text.action.clone())
+                }
+                _ => (Shape::Note, event.text.to_string()),
+            };
+            if let Some(values) = number.checked_sub(1).and_then(start) {
+                text = format!("{text} (with {values})");
+            }
+            rows.push(Row { shape, text, depth: 0, event: number, run: event.actor, spot: event.spot });
+        }
         Self { lanes: story.short_names.iter().cloned().chain(parts).collect_vec(), runs, rows }
     }
 }

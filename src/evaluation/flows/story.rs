@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use dsbench_flows::design::Claim;
 use dsbench_flows::script::Command;
-use dsbench_flows::{Actor, Cause, Counterexample, Design, Fault, Place, Program, Source, TableRows};
+use dsbench_flows::{Actor, Caption, Cause, Counterexample, Design, Fault, Place, Program, Source, TableRows};
 use indexmap::IndexSet;
 
 use super::Spot;
@@ -46,7 +46,7 @@ pub(crate) struct Story {
 pub(crate) struct Event {
     /// `None` for time, and for parts that act by themselves.
     pub actor: Option<usize>,
-    pub text: String,
+    pub text: Caption,
     pub fault: Option<Fault>,
     pub spot: Option<Spot>,
     /// The values that a run has chosen, if the event is only its start.
@@ -64,7 +64,7 @@ impl Story {
         let mut names = IndexSet::new();
         let event = |(name, text): (Option<String>, String)| Event {
             actor: name.map(|name| names.insert_full(name).0),
-            text,
+            text: text.into(),
             fault: None,
             spot: None,
             start_values: None,
@@ -108,7 +108,7 @@ impl Story {
     }
 
     pub fn sentence(&self, event: &Event) -> Phrase {
-        event.actor.map_or_else(|| Phrase::from(&event.text), |actor| phrase!("{}: {}", self.actors[actor], event.text))
+        event.actor.map_or_else(|| Phrase::of(&event.text), |actor| phrase!("{}: {}", self.actors[actor], event.text))
     }
 }
 
@@ -118,7 +118,7 @@ impl Way {
         let mut way = Self::new(program, invariant, found);
         "then the request fails, since nothing catches or retries it"
             .clone_into(&mut Arc::make_mut(&mut way.story).end);
-        let step = found.cause.place.step().map_or("", |step| &program.steps[step].summary);
+        let step = found.cause.place.step().map(|step| program.steps[step].summary.to_string()).unwrap_or_default();
         Self { cause: phrase!("at \"{step}\""), ..way }
     }
 
@@ -132,9 +132,7 @@ impl Way {
             fault: event.fault,
             spot: event.step.map(spot),
             start_values: event.start_values.clone(),
-            is_read: event
-                .step
-                .is_some_and(|step| matches!(program.steps[step].summary.split(' ').nth(1), Some("select" | "get"))),
+            is_read: event.is_read,
             takes_time: event.takes_time,
             tables: Arc::clone(&event.tables),
             commands: event.commands.clone(),
@@ -194,7 +192,7 @@ pub(super) fn key(program: &Program, cause: Cause) -> FieldRef {
         Place::Step(step) => {
             let step = &program.steps[usize::from(step)];
             let number = if step.namesakes > 0 { format!("-{}", step.namesakes + 1) } else { String::new() };
-            let name = Id::from(format!("{word}-at-{}{number}", to_id(&step.summary)).as_str());
+            let name = Id::from(format!("{word}-at-{}{number}", to_id(&step.summary.to_string())).as_str());
             entity("flow", &design.flows[step.flow].name).field(name.text())
         }
         Place::Flow(flow) => entity("flow", &design.flows[usize::from(flow)].name).field(word),
@@ -213,7 +211,9 @@ fn cause(program: &Program, found: &Counterexample) -> Phrase {
     };
     let owner = name.map_or_else(|| "a run".into(), |name| Phrase::of(Named(name)));
     let step =
-        step.map(|step| if step.summary == "end" { "its end".to_owned() } else { format!("\"{}\"", step.summary) });
+        step.map(
+            |step| if step.summary.is_keyword("end") { "its end".to_owned() } else { format!("\"{}\"", step.summary) },
+        );
     let last = match (found.cause.fault, step) {
         (None, _) if found.events.is_empty() => "from the start".into(),
         (None, Some(step)) => phrase!("without any fault, when {owner} reaches {step}"),

@@ -288,7 +288,7 @@ fn a_sample_ends_before_the_server_chooses_between_equal_requests_that_wait() {
         };
         let mut contested = 0;
         for schedule in dsbench_flows::sample_schedules(&compile(&design).unwrap(), 0, 30) {
-            let texts: Vec<&str> = schedule.events.iter().map(|event| &*event.text).collect();
+            let texts: Vec<String> = schedule.events.iter().map(|event| event.text.to_string()).collect();
             let commit = texts.iter().position(|text| text.contains("commit")).unwrap();
             if texts[..commit].iter().filter(|text| text.contains("waits for a lock")).count() == 2 {
                 contested += 1;

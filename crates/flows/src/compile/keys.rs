@@ -10,6 +10,7 @@ use crate::program::{KEY, KeyCommand, KeyCondition, KeyStep, Op, VALUE};
 use crate::sql::{Expr, Node, Operator, Owner, TableId};
 use crate::syntax::{Item, Piece, Request};
 use crate::value::{Type, Value};
+use dsbench_core::flows::caption::Caption;
 
 /// Each command with its usage and its options. Redis has no `ifeq` for `del` and `expire`; stored briefs use both.
 const COMMANDS: [(&str, &str, &[&str]); 10] = [
@@ -142,7 +143,7 @@ impl Builder<'_> {
             self.symbols.flow.calculated(atom, matches!(command, KeyCommand::Add(_)).then_some(values))
         });
         let step = KeyStep { store, table, is_stale, key: key.expr, command, only, ttl };
-        self.line(item, &format!("{}: {verb}", request.part.name()), Op::Key(Box::new(step)), &[result])
+        self.line(item, Caption::at(request.part.name(), verb), Op::Key(Box::new(step)), &[result])
     }
 
     /// The condition that a key has this value. `values` is the column of all values.

@@ -10,6 +10,7 @@ use crate::limits::ATTEMPTS;
 use crate::program::{LoneCommit, Op, SqlStep};
 use crate::sql::{Action, Comparison, Expr, Node, Owner, Statement, Variable, Write};
 use crate::syntax::{Form, Item, Piece, Request};
+use dsbench_core::flows::caption::Caption;
 
 impl Builder<'_> {
     pub fn request(&mut self, item: &Item, request: &Request) -> Result<()> {
@@ -20,7 +21,7 @@ impl Builder<'_> {
             return self.key_command(item, request, store);
         }
         let (step, name, results) = self.sql(request)?;
-        self.line(item, &name, Op::Sql(Box::new(step)), &results)
+        self.line(item, name, Op::Sql(Box::new(step)), &results)
     }
 
     /// Emits the statement of a loop, and gives the variables for each row.
@@ -32,13 +33,13 @@ impl Builder<'_> {
                 .at
                 .error("the write gives no rows for the loop", "add `returning` and the columns"));
         }
-        let (id, binds) = (self.step(item, &name), self.binds(item, &results)?);
+        let (id, binds) = (self.step(item, name), self.binds(item, &results)?);
         self.emit(Op::Sql(Box::new(SqlStep { feeds: Some(binds.len()), ..step })), Some(id), Vec::new());
         Ok(binds)
     }
 
     /// The step, its name, and the nodes of its results.
-    fn sql(&mut self, request: &Request) -> Result<(SqlStep, String, Vec<Node>)> {
+    fn sql(&mut self, request: &Request) -> Result<(SqlStep, Caption, Vec<Node>)> {
         let (design, part, at) = (self.design, request.part.name(), request.text.at);
         let store = self.store(&request.part);
         let is_provider =
@@ -85,16 +86,17 @@ impl Builder<'_> {
             self.uses.access.stale_reads |= 1 << table;
         }
         let table = |table: usize| &*self.symbols.tables[table].name;
-        let name = match (&statement.action, statement.writes().next()) {
-            (_, Some(write)) => format!("{part}: {} {}", write.verb(), table(write.table)),
+        let action = match (&statement.action, statement.writes().next()) {
+            (_, Some(write)) => format!("{} {}", write.verb(), table(write.table)),
             (Action::Advisory(lock), _) => {
-                format!("{part}: advisory {}", if lock.if_locked.is_some() { "lock" } else { "unlock" })
+                format!("advisory {}", if lock.if_locked.is_some() { "lock" } else { "unlock" })
             }
             (Action::Select(_), _) => {
-                format!("{part}: select {}", statement.reads.last().map_or("", |(id, _)| table(*id)))
+                format!("select {}", statement.reads.last().map_or("", |(id, _)| table(*id)))
             }
-            _ => format!("{part}: {}", request.verb()),
+            _ => request.verb(),
         };
+        let name = Caption::at(&part, action.trim_end());
         let part = if request.at_replica { format!("{part}.replica") } else { part };
         Ok((
             SqlStep {
@@ -110,7 +112,7 @@ impl Builder<'_> {
                 text: request.text.clone(),
                 feeds: None,
             },
-            name.trim_end().to_owned(),
+            name,
             results,
         ))
     }
@@ -178,7 +180,7 @@ impl Builder<'_> {
         self.uses.access.writes |= u128::from(matches!(receiver, Receiver::Table(_))) << table;
         let send = |own: &mut Self| {
             own.uses.variables |= saved;
-            own.line(item, &format!("{part}: {}", name.name()), op, result.as_slice())
+            own.line(item, Caption::at(&part, name.name()), op, result.as_slice())
         };
         if attempts > 1 { self.retried(attempts, item.line.at, send) } else { send(self) }
     }

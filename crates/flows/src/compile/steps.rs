@@ -11,6 +11,7 @@ use crate::program::{Flow, Handler, Instruction, Op, Step, StepId};
 use crate::sql::{Comparison, Expr, Node, Operator, Variable};
 use crate::syntax::{Block, Item, Kind, Piece, flatten};
 use crate::value::{Type, Value};
+use dsbench_core::flows::caption::Caption;
 
 /// A jump target, which becomes an index when the flow is complete.
 type Label = usize;
@@ -211,14 +212,22 @@ impl Builder<'_> {
         self.emit(Op::Jump(vec![to]), None, Vec::new());
     }
 
-    fn implied(&mut self, at: Position, text: &str) -> StepId {
-        let (flow, text) = (self.number, text.to_owned());
-        let namesakes = self.steps.iter().filter(|step| step.flow == flow && step.summary == text).count();
-        self.steps.push(Step { flow, at, summary: text.clone(), text, label: None, namesakes, is_implied: true });
+    fn implied(&mut self, at: Position, summary: impl Into<Caption>) -> StepId {
+        let (flow, summary) = (self.number, summary.into());
+        let namesakes = self.steps.iter().filter(|step| step.flow == flow && step.summary == summary).count();
+        self.steps.push(Step {
+            flow,
+            at,
+            text: summary.to_string(),
+            summary,
+            label: None,
+            namesakes,
+            is_implied: true,
+        });
         self.steps.len() - 1
     }
 
-    pub fn step(&mut self, item: &Item, name: &str) -> StepId {
+    pub fn step(&mut self, item: &Item, name: impl Into<Caption>) -> StepId {
         let id = self.implied(item.line.at, name);
         let step = &mut self.steps[id];
         (step.text, step.label, step.is_implied) = (item.line.on_one_line(), item.label.clone(), false);
@@ -241,7 +250,7 @@ impl Builder<'_> {
     }
 
     /// The instruction for the line of an item.
-    pub fn line(&mut self, item: &Item, name: &str, op: Op, results: &[Node]) -> Result<()> {
+    pub fn line(&mut self, item: &Item, name: impl Into<Caption>, op: Op, results: &[Node]) -> Result<()> {
         let (step, binds) = (self.step(item, name), self.binds(item, results)?);
         self.emit(op, Some(step), binds);
         Ok(())
@@ -258,7 +267,7 @@ impl Builder<'_> {
             Kind::Fail => self.line(item, "fail", Op::Fail, &[])?,
             Kind::Assign(text) => {
                 let value = self.expression(text)?;
-                self.line(item, &format!("set {}", item.binds[0].name()), Op::Assign(value.expr), &[value.node])?;
+                self.line(item, format!("set {}", item.binds[0].name()), Op::Assign(value.expr), &[value.node])?;
             }
             Kind::Return(text) => self.leave(item, text.as_ref())?,
             Kind::If(text, then, otherwise) => {
@@ -389,9 +398,9 @@ impl Builder<'_> {
         let level = level.map_or(settings.default_level, |level| {
             settings.levels.iter().find(|(named, _)| *named == level).map_or(level, |(_, actual)| *actual)
         });
-        self.line(item, &format!("{}: begin", name.name()), Op::Begin { store, level }, &[])?;
+        self.line(item, Caption::at(name.name(), "begin"), Op::Begin { store, level }, &[])?;
         self.started = self.start_time(store, true, at)?;
-        let commit = self.implied(at, &format!("{}: commit", name.name()));
+        let commit = self.implied(at, Caption::at(name.name(), "commit"));
         self.within(Some((store, level)), commit, body)
     }
 
@@ -413,8 +422,8 @@ impl Builder<'_> {
         self.uses.access.locks.push(lock);
         self.symbols.has_deadlines |= self.design.locks[lock].ttl.is_some();
         let token: Vec<Node> = item.binds.iter().map(|_| self.symbols.flow.source(Atom::Token)).collect();
-        self.line(item, &format!("lock {}", name.name()), Op::Lock { lock, key: values }, &token)?;
-        let unlock = self.implied(item.line.at, &format!("unlock {}", name.name()));
+        self.line(item, format!("lock {}", name.name()), Op::Lock { lock, key: values }, &token)?;
+        let unlock = self.implied(item.line.at, format!("unlock {}", name.name()));
         self.within(None, unlock, body)
     }
 }

@@ -3,6 +3,7 @@
 //! `dsbench-flows` compiles a [`design::Design`] into a [`program::Program`]. The machine lists the successors of a state,
 //! and the search judges the invariants.
 
+pub mod caption;
 pub mod design;
 pub mod error;
 pub mod fixed_time;

@@ -1,5 +1,6 @@
 //! A compiled design: the instructions of its flows and the conditions of its invariants.
 
+use super::caption::Caption;
 use super::design::{Channel, Design, Level};
 use super::error::{Error, Position};
 use super::sql::{Comparison, Expr, ForeignKey, Node, Owner, Statement, Table, TableId, TableSet, Variable};
@@ -92,7 +93,7 @@ pub struct Step {
     /// Its comment.
     pub label: Option<String>,
     /// A few words that outlast most edits: `stripe: charge`, `db: update orders`.
-    pub summary: String,
+    pub summary: Caption,
     /// The earlier steps of its flow that have the same summary.
     pub namesakes: usize,
     pub is_implied: bool,

@@ -3,7 +3,8 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 
-use crate::evaluation::flows::{Flows, bounded_while};
+use crate::collect::CollectVec;
+use crate::evaluation::flows::{Flows, Repair, bounded_while};
 use crate::evaluation::rules::{Fix, fixes_of_repairs};
 use crate::model::brief::Brief;
 use crate::model::system::{FieldRef, System};
@@ -20,7 +21,7 @@ pub struct Searched {
     pub(crate) brief: Arc<Brief>,
     pub(crate) flows: Arc<Flows>,
     /// For each violated invariant; only the last result has them.
-    pub(super) fixes: Option<HashMap<FieldRef, Vec<Fix>>>,
+    pub(super) fixes: Option<HashMap<FieldRef, Vec<Offer>>>,
 }
 
 impl PartialEq for Searched {
@@ -41,10 +42,20 @@ impl Job {
         send(verdict.clone());
         let violated = verdict.flows.invariants.iter().filter(|own| !own.ways().is_empty());
         let fixes = violated.map(|own| {
-            Some((own.at, fixes_of_repairs(&system, own, verdict.flows.repairs(&self.brief, own, proceed)?)))
+            let repairs = verdict.flows.repairs(&self.brief, own, proceed)?;
+            let mut tasks = repairs.iter().map(Repair::words).collect_vec().into_iter();
+            let offer = |fix| Offer { fix, task: tasks.next().unwrap_or_default() };
+            Some((own.at, fixes_of_repairs(&system, own, repairs).into_iter().map(offer).collect_vec()))
         });
         if let fixes @ Some(_) = fixes.collect() {
             send(Searched { fixes, ..verdict });
         }
     }
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub(crate) struct Offer {
+    pub fix: Fix,
+    /// Its edit in words, without the bounds of the search that has tested it.
+    pub task: String,
 }

@@ -68,12 +68,16 @@ impl FlowScreen {
     }
 
     /// `None` while they are searched.
-    pub fn fixes(&self) -> Option<&[Fix]> {
+    pub fn fixes(&self) -> Option<&[job::Offer]> {
         let (invariant, _) = self.way().filter(|_| self.is_current())?;
         self.searched.as_ref()?.fixes.as_ref()?.get(&invariant.at).map(Vec::as_slice)
     }
 
     pub fn fix(&self) -> Option<&Fix> {
+        self.offer().map(|offer| &offer.fix)
+    }
+
+    pub fn offer(&self) -> Option<&job::Offer> {
         self.fixes().and_then(|all| all.get(self.fix % all.len().max(1)))
     }
 }

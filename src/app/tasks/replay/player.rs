@@ -318,7 +318,7 @@ pub(super) fn play(server: &mut Server, program: &Program, stores: &[usize], sto
         }
         if replay.steps.len() == before || event.fault.is_some() {
             let run = event.actor.map(|actor| story.short_names[actor].clone());
-            replay.steps.push(ReplayedStep { number, run, sql: None, result: event.text.clone(), goes_on: false });
+            replay.steps.push(ReplayedStep { number, run, sql: None, result: event.text.to_string(), goes_on: false });
         }
     }
     for table in story.events.last().into_iter().flat_map(|last| last.tables.iter()) {

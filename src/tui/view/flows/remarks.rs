@@ -66,7 +66,7 @@ pub(super) fn fix(app: &App, cells: u16, has_room: bool) -> Option<Pane> {
         return Some(pane(app, ("Fix", Role::Heading), cells, say(app, &words, Role::Text, cells)));
     };
     let key = app.keymap.key_of(app.contexts(), Action::Apply).unwrap_or_else(|| app.key_below(Action::Apply));
-    let short = format!("{key} fixes it: {}", fix.text.rsplit_once(" (").map_or(&*fix.text, |(words, _)| words));
+    let short = format!("{key} fixes it: {}", screen.offer()?.task);
     let is_in_title = !has_room && text::width(&short) + 2 <= cells.into();
     let mut lines = if is_in_title { Vec::new() } else { say(app, &capital(&fix.text), Role::Text, cells) };
     lines.extend(has_room.then(Line::default));

@@ -1,5 +1,6 @@
 //! The life of a run: its start, its steps, its failures and its end.
 
+use crate::flows::caption::Caption;
 use std::rc::Rc;
 
 use super::changes;
@@ -209,7 +210,7 @@ impl Transition<'_> {
                 matches!(&self.instruction().op, Op::Sql(step) if step.store == Some(store) && !step.depends_on_moment);
             return if is_own { self.step().map_err(|_| Halt::Impossible) } else { Err(Halt::Impossible) };
         }
-        self.tell(|own| format!("{}: begin, which fixes now()", own.program.design.stores[store].name));
+        self.tell(|own| Caption::at(&own.program.design.stores[store].name, "begin, which fixes now()"));
         self.script(|own| {
             let block = own.run.frame.transactions.iter().find(|open| open.store == store);
             Some(Command::Begin(store, block.map(|open| open.level).unwrap_or_default()))
@@ -255,7 +256,7 @@ impl Transition<'_> {
                 }
                 let answer = answer?;
                 self.tell(
-                    |own| if is_written { format!("{}: commit", step.part) } else { own.describe_sql(step, &answer) },
+                    |own| if is_written { Caption::at(&step.part, "commit") } else { own.describe_sql(step, &answer) },
                 );
                 self.script_result(&step.statement.action, &answer.rows, generated);
                 return Ok(Reply::Rows(answer.rows));
@@ -318,7 +319,7 @@ impl Transition<'_> {
             if self.instruction().binds.is_empty() { Value::Null } else { Value::Token(self.counters.generate()?) };
         self.tell(|own| {
             let given = if token.is_null() { String::new() } else { format!(" gives {}", show(token, program)) };
-            format!("{}({}){given}", own.summary(), show_list(&key, program))
+            own.summary().then(format!("({}){given}", show_list(&key, program)))
         });
         let deadline =
             self.state.deadline(settings.ttl, if settings.is_renewed { Times::RENEWED_LEASE } else { Times::LEASE });
@@ -331,7 +332,7 @@ impl Transition<'_> {
         for ((variable, _), value) in arguments.iter().zip(values.iter()) {
             callee.variables[*variable] = *value;
         }
-        self.tell(|own| format!("{}({})", own.summary(), show_list(&values, own.program)));
+        self.tell(|own| own.summary().then(format!("({})", show_list(&values, own.program))));
         self.mark_as_run();
         self.forget_dead_variables();
         self.run.callers.push(std::mem::replace(&mut self.run.frame, callee));
@@ -358,7 +359,7 @@ impl Transition<'_> {
 
     /// A store rejects the current step, in a deadlock while others wait.
     pub fn reject_among<'f>(&mut self, failure: Failure, waiting: impl IntoIterator<Item = &'f Frame>) {
-        self.tell(|own| format!("{} fails: {}", own.summary(), failure.words()));
+        self.tell(|own| own.summary().then(format!(" fails: {}", failure.words())));
         waiting.into_iter().for_each(|frame| self.script_wait(Some(frame)));
         let first = &mut self.coverage.rejections[self.run.frame.flow];
         *first = first.or(self.run.frame.place(self.program).step().map(|step| (step, failure.words())));
@@ -408,7 +409,7 @@ impl Transition<'_> {
         self.script_disconnect();
         if let Some(caller) = self.run.callers.pop() {
             self.run.frame = caller;
-            self.tell(|own| format!("{} fails", own.summary()));
+            self.tell(|own| own.summary().then(" fails"));
             return self.fail();
         }
         self.is_running = false;

@@ -4,6 +4,7 @@ use super::Fault;
 use super::canonical::FAR_MS;
 use super::state::{Answer, Frame};
 use super::transition::Transition;
+use crate::flows::caption::Caption;
 use crate::flows::fixed_time;
 use crate::flows::program::{DEADLINE, KeyCommand, KeyStep, Op, Program, SqlStep, StepId, Times, Trigger, VALUE};
 use crate::flows::sql::{Action, Expr, TableId, Write, WriteKind};
@@ -23,7 +24,9 @@ pub struct Event {
     /// `None` for time, and for stores and providers that act by themselves.
     pub actor: Option<Actor>,
     pub step: Option<StepId>,
-    pub text: String,
+    pub text: Caption,
+    /// Whether its step reads from its part.
+    pub is_read: bool,
     pub fault: Option<Fault>,
     pub commands: Vec<(Actor, super::script::Command)>,
     /// The values that a run has chosen, if the event is only its start: `amount = 5`.
@@ -86,12 +89,17 @@ fn show_rows(rows: &[Row], program: &Program) -> String {
 }
 
 /// `stripe: charge(1, key = 1)`.
-pub(super) fn describe_fields(program: &Program, table: TableId, arguments: &[(usize, Expr)], row: &[Value]) -> String {
+pub(super) fn describe_fields(
+    program: &Program,
+    table: TableId,
+    arguments: &[(usize, Expr)],
+    row: &[Value],
+) -> Caption {
     let table = &program.tables[table];
     let argument = |&(column, _): &(usize, Expr)| {
         format!("{}{}", if table.columns[column].name == "key" { "key = " } else { "" }, show(row[column], program))
     };
-    format!("{}: {}({})", table.part, table.name, commas(arguments.iter().map(argument)))
+    Caption::at(&*table.part, format!("{}({})", table.name, commas(arguments.iter().map(argument))))
 }
 
 impl Frame {
@@ -102,18 +110,25 @@ impl Frame {
 
 impl Transition<'_> {
     fn record(&mut self, event: Event) {
-        if let Some(events) = self.events.as_mut().filter(|_| !event.text.is_empty()) {
+        if let Some(events) = self.events.as_mut().filter(|_| !event.text.action.is_empty()) {
             events.push(event);
         }
     }
 
     /// An event of the current step, unless its text is empty.
-    pub fn tell(&mut self, text: impl FnOnce(&Self) -> String) {
+    pub fn tell<T: Into<Caption>>(&mut self, text: impl FnOnce(&Self) -> T) {
         if self.events.is_some() {
             self.record(Event {
                 actor: Some(self.run.frame.actor()),
                 step: self.instruction().step,
-                text: text(self),
+                text: text(self).into(),
+                is_read: match &self.instruction().op {
+                    Op::Sql(step) => {
+                        matches!(step.statement.action, Action::Select(_)) && step.statement.writes().next().is_none()
+                    }
+                    Op::Key(step) => matches!(step.command, KeyCommand::Get),
+                    _ => false,
+                },
                 ..Event::default()
             });
         }
@@ -125,7 +140,7 @@ impl Transition<'_> {
             self.record(Event {
                 actor: Some(self.run.outermost().actor()),
                 step: None,
-                text: text(self),
+                text: text(self).into(),
                 fault: self.label.cause.fault,
                 ..Event::default()
             });
@@ -134,14 +149,14 @@ impl Transition<'_> {
 
     pub fn tell_all(&mut self, text: impl FnOnce() -> String) {
         if self.events.is_some() {
-            self.record(Event { text: text(), ..Event::default() });
+            self.record(Event { text: text().into(), ..Event::default() });
         }
     }
 
     /// Extends the last event.
     pub fn tell_more(&mut self, text: impl FnOnce() -> String) {
         if let Some(last) = self.events.as_mut().and_then(|events| events.last_mut()) {
-            last.text.push_str(&text());
+            last.text.action.push_str(&text());
         }
     }
 
@@ -151,7 +166,7 @@ impl Transition<'_> {
         }
     }
 
-    pub fn summary(&self) -> String {
+    pub fn summary(&self) -> Caption {
         self.run
             .frame
             .place(self.program)
@@ -218,51 +233,52 @@ impl Transition<'_> {
         if is_stale && store.is_some_and(|store| self.is_behind(store)) { " (the replica lags)" } else { "" }
     }
 
-    pub fn describe_first_half(&self, step: &SqlStep) -> String {
+    pub fn describe_first_half(&self, step: &SqlStep) -> Caption {
         if self.run.frame.progress().is_some_and(|progress| progress.is_between_rows) {
             let last = self.run.frame.transactions.last().and_then(|own| own.locks.last());
             let key = last.map_or_else(String::new, |lock| show_list(&lock.key, self.program));
-            return format!("{} has locked ({key}), and not yet its next row", self.summary());
+            return self.summary().then(format!(" has locked ({key}), and not yet its next row"));
         }
         match self.run.frame.progress().and_then(|progress| progress.answer.as_ref()) {
-            Some(answer) => format!("{}, not yet committed", self.describe_sql(step, answer)),
-            None if step.statement.writes().next().is_none() => format!("{} takes its snapshot", self.summary()),
-            None => format!("{} reads its subquery", self.summary()),
+            Some(answer) => self.describe_sql(step, answer).then(", not yet committed"),
+            None if step.statement.writes().next().is_none() => self.summary().then(" takes its snapshot"),
+            None => self.summary().then(" reads its subquery"),
         }
     }
 
-    pub fn describe_sql(&self, step: &SqlStep, answer: &Answer) -> String {
+    pub fn describe_sql(&self, step: &SqlStep, answer: &Answer) -> Caption {
         let (program, part, binds) = (self.program, &step.part, &self.instruction().binds);
         let found = match (&step.statement.action, answer.rows.first()) {
-            (Action::Write(write), _) => return format!("{part}: {}", describe_write(program, write, &answer.written)),
-            (Action::Savepoint(..), _) => return format!("{part}: {}", step.text.on_one_line()),
+            (Action::Write(write), _) => return Caption::at(part, describe_write(program, write, &answer.written)),
+            (Action::Savepoint(..), _) => return Caption::at(part, step.text.on_one_line()),
             (Action::Advisory(lock), row) => {
                 let key = self.eval().row(&lock.key).unwrap_or_default();
                 let refusal = if row.is_some_and(|row| row[0] == Value::Bool(false)) { " gives false" } else { "" };
-                return format!("{} ({}){refusal}", self.summary(), show_list(&key, program));
+                return self.summary().then(format!(" ({}){refusal}", show_list(&key, program)));
             }
-            (_, None) => format!("{} finds no row", self.summary()),
+            (_, None) => self.summary().then(" finds no row"),
             (_, Some(_)) if binds.is_empty() => {
                 let noun = if answer.rows.len() == 1 { "row" } else { "rows" };
-                format!("{} returns the {noun} {}", self.summary(), show_rows(&answer.rows, program))
+                self.summary().then(format!(" returns the {noun} {}", show_rows(&answer.rows, program)))
             }
             (_, Some(row)) => {
                 let names = &program.flows[self.run.frame.flow].variables;
-                format!(
-                    "{part}: {}",
-                    commas(binds.iter().zip(row.iter()).map(|(&own, value)| format!(
-                        "{} is {}",
-                        names[own],
-                        show(*value, program)
-                    )))
+                Caption::at(
+                    part,
+                    commas(
+                        binds
+                            .iter()
+                            .zip(row.iter())
+                            .map(|(&own, value)| format!("{} is {}", names[own], show(*value, program))),
+                    ),
                 )
             }
         };
         let locks = if step.statement.stages.is_empty() || answer.rows.is_empty() { "" } else { " (locked)" };
-        format!("{found}{locks}{}", self.lag_note(step.store, step.is_stale))
+        found.then(locks).then(self.lag_note(step.store, step.is_stale))
     }
 
-    pub fn describe_key(&self, step: &KeyStep, key: Value, row: Option<&Row>, result: Value) -> String {
+    pub fn describe_key(&self, step: &KeyStep, key: Value, row: Option<&Row>, result: Value) -> Caption {
         let program = self.program;
         let (command, key) = (self.summary(), unquoted(key, program));
         let value = row.map_or_else(|| "missing".to_owned(), |row| show(row[VALUE], program));
@@ -271,15 +287,12 @@ impl Transition<'_> {
             _ => String::new(),
         };
         match step.command {
-            KeyCommand::Get => format!(
-                "{}: {key} is {value}{}",
-                program.tables[step.table].part,
-                self.lag_note(Some(step.store), step.is_stale)
-            ),
-            _ if result == Value::Bool(false) => format!("{command} {key} has no effect"),
-            KeyCommand::Set(_) => format!("{command} {key} to {value}{ttl}"),
-            KeyCommand::Add(_) => format!("{command} {key} to {value}"),
-            KeyCommand::Delete | KeyCommand::Expire => format!("{command} {key}{ttl}"),
+            KeyCommand::Get => Caption::at(&*program.tables[step.table].part, format!("{key} is {value}"))
+                .then(self.lag_note(Some(step.store), step.is_stale)),
+            _ if result == Value::Bool(false) => command.then(format!(" {key} has no effect")),
+            KeyCommand::Set(_) => command.then(format!(" {key} to {value}{ttl}")),
+            KeyCommand::Add(_) => command.then(format!(" {key} to {value}")),
+            KeyCommand::Delete | KeyCommand::Expire => command.then(format!(" {key}{ttl}")),
         }
     }
 }

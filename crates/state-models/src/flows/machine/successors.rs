@@ -168,7 +168,7 @@ impl Transition<'_> {
                     && !self.waits_unnoticed()
                     && before.is_none_or(|before| before.frame.transactions != self.run.frame.transactions) =>
             {
-                self.tell(|own| format!("{} waits for a lock", own.summary()));
+                self.tell(|own| own.summary().then(" waits for a lock"));
                 self.script_wait(None);
                 Ok(())
             }
