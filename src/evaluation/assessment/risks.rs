@@ -2,6 +2,7 @@
 
 use super::failures::Row;
 use crate::collect::CollectVec;
+use crate::evaluation::promises::Promises;
 use crate::evaluation::rules::wording::{deepest_call, name_of};
 use crate::evaluation::rules::{
     BROKEN_CHECK, BROKEN_WITH_CHANGES, CONTRADICTED, Finding, FindingSummaries, FindingSummary, Fix, FixWords, Grade,
@@ -134,8 +135,8 @@ impl Risk {
     }
 
     /// Whether such a row shows its harm to requests.
-    pub fn harms_users_in(&self, row: &Row, w: &System<'_>) -> bool {
-        self.findings.iter().any(|finding| row.shows_user_harm_of(finding, w))
+    pub fn harms_users_in(&self, row: &Row, promises: &Promises, w: &System<'_>) -> bool {
+        self.findings.iter().any(|finding| row.shows_user_harm_of(finding, promises, w))
     }
 }
 

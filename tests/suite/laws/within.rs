@@ -23,7 +23,16 @@ fn time_after(sentence: &str, words: &str) -> Option<f64> {
 #[test]
 fn every_statement_of_an_answer_agrees_with_the_others_and_with_the_brief() {
     holds(120, |answer, trial| {
-        for law in [goals_match_rows, references, stated_is_stated, lost_parts, lost_data, waiting_time, arithmetic] {
+        for law in [
+            goals_match_rows,
+            references,
+            rows_cite_their_goals,
+            stated_is_stated,
+            lost_parts,
+            lost_data,
+            waiting_time,
+            arithmetic,
+        ] {
             law(answer, trial);
         }
     });
@@ -60,6 +69,23 @@ fn references(answer: &Answer, trial: &mut Trial) {
     }
     for promise in answer.list("promises").iter().filter(|promise| promise["state"] == "broken") {
         trial.expect(!texts(&promise["findings"]).is_empty(), || format!("no finding reports {promise}"));
+    }
+}
+
+/// The row of a broken goal cites only a risk that this goal or the peak cites too. Harm to data has other goals.
+fn rows_cite_their_goals(answer: &Answer, trial: &mut Trial) {
+    for row in answer.list("failures").iter().filter(|row| row["risk"].is_string() && row["data"] == "no loss") {
+        let failures: Vec<&str> = texts(&row["ids"]).into_iter().filter_map(failure_of).collect();
+        let is_broken = |failure: &&str| answer.state(&format!("survives/{failure}")) == Some("broken");
+        if failures.len() < texts(&row["ids"]).len() || !failures.iter().all(is_broken) {
+            continue;
+        }
+        let mut citing =
+            answer.list("promises").iter().filter(|own| texts(&own["findings"]).contains(&text(&row["risk"])));
+        let is_its_goal = |goal: &serde_json::Value| {
+            failures.contains(&text(&goal["entity"])) || text(&goal["id"]).starts_with("peak/")
+        };
+        trial.expect(citing.any(is_its_goal), || format!("no goal of {row} cites its risk"));
     }
 }
 

@@ -5,6 +5,7 @@ use serde::Serialize;
 use crate::app::report::list::strings;
 use crate::evaluation::assessment::failures::Row;
 use crate::evaluation::numbers::served::Lacking;
+use crate::evaluation::promises::Promises;
 use crate::evaluation::rules::Finding;
 use crate::model::system::System;
 use crate::text::Phrase;
@@ -39,8 +40,9 @@ struct Cause {
 
 impl<'a> Failure<'a> {
     /// `findings` are the proven ones, the worst first.
-    pub fn new(row: &'a Row, findings: &[&Finding], w: &System<'_>) -> Self {
-        let reports = |finding: &&Finding| row.shows_user_harm_of(finding, w) || row.shows_data_harm_of(finding, w);
+    pub fn new(row: &'a Row, findings: &[&Finding], promises: &Promises, w: &System<'_>) -> Self {
+        let reports =
+            |finding: &&Finding| row.shows_user_harm_of(finding, promises, w) || row.shows_data_harm_of(finding, w);
         Self {
             id: row.ids.first().map_or("", String::as_str),
             ids: &row.ids,

@@ -44,7 +44,7 @@ impl<'a> CheckReport<'a> {
         let rows = run.briefs.iter().flat_map(|brief| {
             let system = brief.facts.system();
             let proven = brief.report.open.iter().filter(|finding| finding.grade().is_proven()).collect_vec();
-            let failure = |row| InFile { file: brief.name, item: Failure::new(row, &proven, &system) };
+            let failure = |row| InFile { file: brief.name, item: Failure::new(row, &proven, &brief.promises, &system) };
             brief.facts.failures().iter().map(failure).collect_vec()
         });
         Self { failures: Some(rows.collect_vec()), ..self }

@@ -4,7 +4,7 @@ use super::{Page, line, paragraphs, table};
 use crate::collect::CollectVec;
 use crate::documents::decision::prose::sentence;
 use crate::documents::export::escape::{code, markdown};
-use crate::evaluation::assessment::failures::{Kind, Row};
+use crate::evaluation::assessment::failures::Row;
 use crate::evaluation::assessment::open_questions::open_questions;
 use crate::model::brief::OpenQuestion;
 use crate::model::brief::field_names::fields_in_words;
@@ -15,26 +15,25 @@ const ROWS: usize = 10;
 
 /// The main failures that are `wanted`. A long table keeps those with a risk, then the harmful ones.
 pub(in crate::documents::export) fn failures(p: &Page<'_>, wanted: impl Fn(&Row) -> bool) -> String {
-    let w = p.system();
+    let (w, promises) = (p.system(), p.design.promises());
     let mut shown: Vec<(usize, &Row)> = p.design.failures().iter().filter(|row| wanted(row)).enumerate().collect_vec();
     let omitted = if shown.len() > ROWS + 1 { shown.len() - ROWS } else { 0 };
-    let has_risk =
-        |row: &Row| p.design.risks().iter().any(|risk| risk.harms_data_in(row, w) || risk.harms_users_in(row, w));
+    let has_risk = |row: &Row| {
+        p.design.risks().iter().any(|risk| risk.harms_data_in(row, w) || risk.harms_users_in(row, promises, w))
+    };
     shown.order_by_cached_key(|(_, row)| (!has_risk(row), !row.effect.is_tolerated, !row.effect.is_harmful));
     shown.truncate(shown.len() - omitted);
     shown.order_by_key(|(place, _)| *place);
     let rows = shown.iter().map(|(_, row)| {
-        // The risk of a part has its own arithmetic. That of an instance or a place can be about another failure.
-        let is_told = !row.is_peak()
-            && row.causes.iter().all(|(kind, part)| part.is_some() && *kind != Kind::Instance)
-            && p.design.risks().iter().any(|risk| risk.harms_users_in(row, w));
+        let mut findings = p.design.risks().iter().flat_map(|risk| &risk.findings);
+        let is_told = findings.any(|own| row.is_explained_by(own) && row.shows_user_harm_of(own, promises, w));
         let because = match &row.effect.because {
             Some(why) if !is_told => format!(". {}", p.cell(why)),
             _ => String::new(),
         };
         [
             p.cell(row.condition()),
-            p.marked(p.cell(&row.effect.users), |risk| risk.harms_users_in(row, w)) + &because,
+            p.marked(p.cell(&row.effect.users), |risk| risk.harms_users_in(row, promises, w)) + &because,
             p.marked(p.cell(&row.effect.data), |risk| risk.harms_data_in(row, w)),
         ]
     });

@@ -2,7 +2,7 @@
 
 use crate::evaluation::numbers::outcome::{Event, Lost};
 use crate::evaluation::numbers::prelude::*;
-use crate::evaluation::numbers::served::{Cause, Model, Served, Unit, World};
+use crate::evaluation::numbers::served::{Cause, Model, Served, Stop, Unit, World};
 use crate::model::system::wait::wait_of;
 
 /// The most names of one clause.
@@ -75,6 +75,24 @@ pub(super) fn assumed(w: &System<'_>, world: &World, result: &Served) -> Assumed
         }
     }
     assumed
+}
+
+/// A part that fails every request wherever `suspect` runs, if that stops only by an assumed placement.
+pub(super) fn certain_stop(w: &System<'_>, world: &World, result: &Served, suspect: FieldRef) -> Option<FieldRef> {
+    if !world.events.iter().any(|(event, _)| matches!(event, Event::Places(_))) || !result.are_all_doomed(w) {
+        return None;
+    }
+    let (model, all) = (Model::of(w), places(w, world, result));
+    let is_assumed = |part: usize| {
+        let at = model.at(model.holder(part).unwrap_or(part));
+        all.contains(&Assumption::FirstRegion(at)) || all.contains(&Assumption::InLostZone(at))
+    };
+    if !is_assumed(w.network().part(&suspect)?) {
+        return None;
+    }
+    let is_gone = |part: usize| !matches!(result.state.conditions[part].stop, Some(Stop::Unready(_)));
+    let certain = result.fatal_parts(w).into_iter().filter(|part| !is_assumed(*part) && is_gone(*part));
+    certain.map(|part| model.at(part)).min_by_key(|at| (at.kind, at.id))
 }
 
 fn places(w: &System<'_>, world: &World, result: &Served) -> Vec<Assumption> {

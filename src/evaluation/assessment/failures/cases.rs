@@ -78,12 +78,17 @@ pub(super) struct Case {
     /// `None` for a zone or a region.
     pub part: Option<FieldRef>,
     pub world: World,
-    pub is_tolerated: bool,
+    /// The failures of the brief that promise to tolerate it.
+    pub goals: Vec<FieldRef>,
     /// Whether a lost machine is the only leader. The loss of a follower does less harm.
     pub strikes_leader: bool,
 }
 
 impl Case {
+    pub fn is_tolerated(&self) -> bool {
+        !self.goals.is_empty()
+    }
+
     pub fn id(&self) -> String {
         format!("{}/{}", self.kind.slug(), self.path)
     }
@@ -102,8 +107,10 @@ fn has_one_leader(d: &DatasetView<'_>, lost: u64) -> bool {
 
 pub(super) fn all(w: &System<'_>) -> Vec<Case> {
     let (network, mut all) = (w.network(), Vec::new());
-    let tolerates = |kind: Kind, covers: &dyn Fn(&FailureView<'_>) -> bool| {
-        w.failures().any(|f| f.is_tolerated() && *f.stated().mode() == Some(kind.mode()) && covers(&f))
+    let goals_for = |kind: Kind, covers: &dyn Fn(&FailureView<'_>) -> bool| {
+        let tolerated =
+            w.failures().filter(|f| f.is_tolerated() && *f.stated().mode() == Some(kind.mode()) && covers(f));
+        tolerated.map(|f| f.at).collect_vec()
     };
     let mut is_awaited = vec![false; network.parts.len()];
     network.edges.iter().filter(|edge| edge.kind == EdgeKind::Waits).for_each(|edge| is_awaited[edge.to] = true);
@@ -121,11 +128,11 @@ pub(super) fn all(w: &System<'_>) -> Vec<Case> {
                 Kind::Hangs => World { slow: vec![(*at, Slowdown::Hang)], ..World::default() },
                 _ => World::within(Event::Machines(lost), Scope::Only(vec![*at])),
             };
-            let is_tolerated = tolerates(kind, &|f| f.strikes(at) && f.stated().concurrent_max().unwrap_or(1) >= lost);
+            let goals = goals_for(kind, &|f| f.strikes(at) && f.stated().concurrent_max().unwrap_or(1) >= lost);
             let strikes_leader = matches!(kind, Kind::Machine | Kind::TwoMachines)
                 && w.dataset(id).is_some_and(|d| has_one_leader(&d, lost));
             let (name, path) = (name.clone(), at.to_string());
-            all.push(Case { kind, name, path, part: Some(*at), world, is_tolerated, strikes_leader });
+            all.push(Case { kind, name, path, part: Some(*at), world, goals, strikes_leader });
         }
     }
     let (mut zones, regions) = (zones(w), regions(w));
@@ -137,14 +144,14 @@ pub(super) fn all(w: &System<'_>) -> Vec<Case> {
         for place in places.iter().filter(|_| places.len() > 1 || !is_cut) {
             let event = if is_cut { Event::cut(w, place.clone()) } else { Event::Places(vec![place.clone()]) };
             let path = format!("{}.{}", if matches!(place, Part::Zone(_)) { "zone" } else { "region" }, place.id());
-            let is_tolerated = tolerates(kind, &|f| f.reaches(place));
+            let goals = goals_for(kind, &|f| f.reaches(place));
             all.push(Case {
                 kind,
                 name: Phrase::of(Named(place.id())),
                 path,
                 part: None,
                 world: World::after(event),
-                is_tolerated,
+                goals,
                 strikes_leader: false,
             });
         }

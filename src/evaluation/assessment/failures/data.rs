@@ -13,7 +13,6 @@ use crate::text::number::roughly;
 const LISTED: usize = 3;
 
 const DESTROYED: &str = " if the outage destroys its disks";
-const IN_DOUBT: &str = "no loss, but a write without a reply may have happened";
 
 /// The harm to acknowledged data, with the dataset, queue or call that it strikes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -28,11 +27,13 @@ pub(crate) enum Harm {
 type Stake = (Phrase, Option<Harm>);
 
 pub(super) fn at_stake(w: &System<'_>, world: &World, result: &Served) -> (Phrase, Vec<Harm>) {
+    let (of_datasets, has_failover) = stored(w, result);
     let all: IndexSet<Stake> =
-        stored(w, result).into_iter().chain(in_flight(w, result)).chain(queued(w, world, result)).collect();
-    let is_alone = all.len() == 1;
-    let (harms, others): (Vec<_>, Vec<_>) =
-        all.into_iter().filter(|(text, _)| is_alone || text != IN_DOUBT).partition(|(_, harm)| harm.is_some());
+        of_datasets.into_iter().chain(in_flight(w, result)).chain(queued(w, world, result)).collect();
+    if all.is_empty() && has_failover {
+        return (phrase!("no loss, but a write without a reply may have happened"), Vec::new());
+    }
+    let (harms, others): (Vec<_>, Vec<_>) = all.into_iter().partition(|(_, harm)| harm.is_some());
     let harmed = harms.iter().filter_map(|(_, harm)| *harm).collect_vec();
     let texts: IndexSet<Phrase> = harms.into_iter().chain(others).map(|(text, _)| text).collect();
     let more = (texts.len() > LISTED + 1).then(|| phrase!("and {} more", texts.len() - LISTED));
@@ -40,8 +41,9 @@ pub(super) fn at_stake(w: &System<'_>, world: &World, result: &Served) -> (Phras
     (if texts.is_empty() { phrase!("no loss") } else { texts.joined("; ") }, harmed)
 }
 
-/// The writes that datasets lose.
-fn stored(w: &System<'_>, result: &Served) -> Vec<Stake> {
+/// The writes that datasets lose, and whether one fails over without a loss.
+fn stored(w: &System<'_>, result: &Served) -> (Vec<Stake>, bool) {
+    let mut has_failover = false;
     let of_dataset = |struck: &crate::evaluation::numbers::served::Struck| {
         let d = w.dataset(w.network().parts[struck.part].name())?;
         let outcome = &super::users::without_leader(&d, struck).unwrap_or_else(|| struck.outcome.clone());
@@ -110,11 +112,15 @@ fn stored(w: &System<'_>, result: &Served) -> Vec<Stake> {
                 }
             }
             Lost::Unknown => (phrase!("not known for {}", d.id), None),
-            Lost::Nothing if outcome.writes == Writes::AfterFailover => (Phrase::from(IN_DOUBT), None),
+            Lost::Nothing if outcome.writes == Writes::AfterFailover => {
+                has_failover = true;
+                return None;
+            }
             Lost::Nothing => (hints(&d).filter(|_| struck.event == Event::Machines(1))?, None),
         })
     };
-    result.state.datasets.iter().filter_map(of_dataset).collect_vec()
+    let all = result.state.datasets.iter().filter_map(of_dataset).collect_vec();
+    (all, has_failover)
 }
 
 /// The time for which the other nodes keep the writes that a lost one misses.

@@ -3,7 +3,7 @@
 use super::cases::{self, Case, Kind};
 use super::{Assumption, Row, judged, merged, peak};
 use crate::evaluation::numbers::prelude::*;
-use crate::evaluation::numbers::served::{self, Model, tolerance::tolerance};
+use crate::evaluation::numbers::served::{self, Culprit, Lacking, Model, tolerance::tolerance};
 use crate::order::Order;
 
 /// The most cases that are calculated; each takes a walk through the whole system.
@@ -11,7 +11,7 @@ const MOST_CASES: usize = 150;
 
 /// Whether a case can be of interest, before its effect is known.
 fn is_candidate(w: &System<'_>, case: &Case) -> bool {
-    let Some(part) = case.part else { return case.kind != Kind::ZoneCut || case.is_tolerated };
+    let Some(part) = case.part else { return case.kind != Kind::ZoneCut || case.is_tolerated() };
     // Without requests or messages that reach it, nothing is known about its loss.
     let reaches = |x: WorkloadView<'_>| {
         w.network().parts.iter().enumerate().any(|(place, at)| at.id == part.id && Model::of(w).reaches(&x.at, place))
@@ -20,7 +20,7 @@ fn is_candidate(w: &System<'_>, case: &Case) -> bool {
         return false;
     }
     let Some(s) = w.service(part.name()).filter(|s| s.at == part && !s.is_external()) else {
-        return case.is_tolerated || case.kind != Kind::Down || part.kind != "queue";
+        return case.is_tolerated() || case.kind != Kind::Down || part.kind != "queue";
     };
     match case.kind {
         Kind::Instance => {
@@ -30,7 +30,7 @@ fn is_candidate(w: &System<'_>, case: &Case) -> bool {
         Kind::Hangs if w.calls_to(s.id).any(|call| call.is_optional() && outlasts_objective(w, &call)) => true,
         // Its callers may do without it.
         _ => {
-            case.is_tolerated
+            case.is_tolerated()
                 || case.kind == Kind::Down && w.calls_to(s.id).any(|call| call.is_awaited() && call.is_optional())
         }
     }
@@ -91,17 +91,18 @@ fn is_informative(w: &System<'_>, row: &Row, case: &Case) -> bool {
             false
         }
         Kind::Instance | Kind::TwoMachines => row.effect.is_harmful,
-        Kind::Down => case.is_tolerated || is_provider || row.serves_some,
+        Kind::Down => case.is_tolerated() || is_provider || row.serves_some,
         // Without a timeout or a number of threads, all that is known is that callers wait.
         Kind::Hangs => !untimed(w, case).any(|is_so| is_so) || row.effect.because.is_some(),
         _ => true,
     }
 }
 
-/// The parts that requests need and that stop with a region. In a system of one region, that goes without saying.
-fn stopped_parts(w: &System<'_>, case: &Case, row: &Row) -> Option<Phrase> {
+/// Names the parts that requests need and that stop with a region. In a system of one region, that goes without saying.
+fn name_stopped_parts(w: &System<'_>, case: &Case, row: &mut Row) {
+    row.effect.because = None;
     if w.stated().region().len() < 2 {
-        return None;
+        return;
     }
     let (model, state) = (Model::of(w), served::state(w, &case.world));
     let mut names = indexmap::IndexSet::new();
@@ -110,10 +111,11 @@ fn stopped_parts(w: &System<'_>, case: &Case, row: &Row) -> Option<Phrase> {
         let is_assumed = is_unplaced || row.assumed.contains(&Assumption::FirstRegion(at));
         if model.is_needed[part] && state.conditions[part].stop.is_some() && !is_assumed {
             names.extend(at.id);
+            row.further.push(Culprit { part: at, lacks: Lacking::Availability });
         }
     }
     let stop = crate::text::agree(names.len(), "stops", "stop");
-    (!names.is_empty()).then(|| phrase!("{} {stop}", Phrase::listed(names, 4)))
+    row.effect.because = (!names.is_empty()).then(|| phrase!("{} {stop}", Phrase::listed(names, 4)));
 }
 
 /// The rows in the order of their cause: machines, dependencies, places, and last those that are no goal.
@@ -124,7 +126,7 @@ pub(crate) fn main_rows(w: &System<'_>) -> Vec<Row> {
     chosen.truncate(MOST_CASES);
     let has_goals = w.failures().any(|failure| failure.is_tolerated());
     let is_no_goal = |case: &Case| {
-        has_goals && !case.is_tolerated && matches!(case.kind, Kind::TwoMachines | Kind::Zone | Kind::Region)
+        has_goals && !case.is_tolerated() && matches!(case.kind, Kind::TwoMachines | Kind::Zone | Kind::Region)
     };
     let mut rows = Vec::new();
     for (mut row, case) in judged(w, &chosen).into_iter().zip(&chosen) {
@@ -132,7 +134,7 @@ pub(crate) fn main_rows(w: &System<'_>) -> Vec<Row> {
             row.effect.is_tolerated = !is_no_goal(case);
             // When all fails, one cause among many would mislead.
             if case.kind == Kind::Region && !row.serves_some {
-                row.effect.because = stopped_parts(w, case, &row);
+                name_stopped_parts(w, case, &mut row);
             }
             rows.push((row, case));
         }

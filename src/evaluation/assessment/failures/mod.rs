@@ -12,7 +12,7 @@ pub(super) mod users;
 use crate::text::{Joined, Phrase, phrase};
 use indexmap::{IndexMap, IndexSet};
 
-use crate::evaluation::numbers::served::{Culprit, Served, World, healthy, served};
+use crate::evaluation::numbers::served::{Culprit, Lacking, Served, World, healthy, served};
 use crate::evaluation::simulation::{self, evidence::evidence};
 use crate::model::system::{FieldRef, System};
 use crate::order::Order;
@@ -58,11 +58,13 @@ pub(crate) struct Row {
     pub waits_for: Vec<FieldRef>,
     /// The deepest cause of the requests that keep failing.
     pub culprit: Option<Culprit>,
-    /// The parts whose limits fail further requests.
-    further: Vec<FieldRef>,
+    /// Its other causes.
+    further: Vec<Culprit>,
     pub assumed: Vec<Assumption>,
     /// Its failures, each with the part that it strikes unless that is a place.
     pub causes: Vec<(Kind, Option<FieldRef>)>,
+    /// The failures of the brief that promise to tolerate one of them, each with the kind of that one.
+    goals: IndexSet<(Kind, FieldRef)>,
     pub harms: Vec<Harm>,
     /// Whether some workload is still served, and whether messages pile up meanwhile.
     serves_some: bool,
@@ -76,7 +78,11 @@ pub(crate) struct Row {
 const NAMED: usize = 6;
 
 fn row(w: &System<'_>, world: &World, result: &Served, is_tolerated: bool) -> Row {
-    let (seen, (data, harms)) = (users::seen(w, world, result), data::at_stake(w, world, result));
+    let (mut seen, (data, harms)) = (users::seen(w, world, result), data::at_stake(w, world, result));
+    if let Some(part) = seen.culprit.and_then(|culprit| assumed::certain_stop(w, world, result, culprit.part)) {
+        seen.culprit = Some(Culprit { part, lacks: Lacking::Availability });
+        seen.because = Some(phrase!("{} stops", part.name()));
+    }
     let by_cell = if seen.is_unknown { Assumed::default() } else { assumed::assumed(w, world, result) };
     let assumed = [&by_cell.users[..], &by_cell.data].concat();
     let mut good = seen.good;
@@ -122,6 +128,7 @@ fn row(w: &System<'_>, world: &World, result: &Served, is_tolerated: bool) -> Ro
         pause_ms: seen.pause_ms,
         waits_for,
         causes: Vec::new(),
+        goals: IndexSet::new(),
         harms,
         serves_some: result.requests.iter().any(|own| own.good > 1e-3),
         retried,
@@ -151,7 +158,7 @@ fn judged(w: &System<'_>, cases: &[Case]) -> Vec<Row> {
         let mut result = served(w, &world);
         let usual = |queue| healthy(w).backlogs.iter().find(|own| own.queue == queue).map_or(0.0, |own| own.share);
         result.backlogs.retain(|own| is_overloaded || own.share > 1.001 * usual(own.queue));
-        row(w, &world, &result, cases[place].is_tolerated)
+        row(w, &world, &result, cases[place].is_tolerated())
     };
     let threads = if w.alone || cases.len() < 100 { 1 } else { crate::parallel::PAIR };
     let mut rows = crate::parallel::map(cases.len(), threads, judge);
@@ -220,6 +227,10 @@ fn named(row: Row, alike: &[&Case], all: &[Case], remark: &dyn Fn(&Case) -> &'st
         let shown = names.into_iter().take(NAMED - usize::from(others.is_some())).chain(others.as_ref());
         kind.clause(strikes_leader, (!is_any).then(|| Phrase::join(shown, "or"))) + remark
     };
+    let mut goals = IndexSet::new();
+    for case in alike {
+        goals.extend(case.goals.iter().map(|goal| (case.kind, *goal)));
+    }
     Row {
         ids: alike.iter().map(|case| case.id()).collect_vec(),
         assumed: row.assumed.iter().copied().collect::<IndexSet<_>>().into_iter().collect_vec(),
@@ -227,6 +238,7 @@ fn named(row: Row, alike: &[&Case], all: &[Case], remark: &dyn Fn(&Case) -> &'st
         parts: alike.iter().map(|case| case.path.clone()).collect::<IndexSet<_>>().into_iter().collect_vec(),
         waits_for: row.waits_for.iter().copied().collect::<IndexSet<_>>().into_iter().collect_vec(),
         causes: alike.iter().map(|case| (case.kind, case.part)).collect_vec(),
+        goals,
         ..row
     }
 }

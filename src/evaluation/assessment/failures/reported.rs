@@ -3,9 +3,10 @@
 use super::{Harm, Kind, Row};
 use crate::evaluation::assessment::risks::is_unsafe_repeat;
 use crate::evaluation::numbers::prelude::*;
-use crate::evaluation::numbers::served::Lacking;
+use crate::evaluation::numbers::served::{Culprit, Lacking};
+use crate::evaluation::promises::{Promises, State};
 use crate::evaluation::rules::wording::deepest_call;
-use crate::evaluation::rules::{Concern, Finding, PromiseKind, STOPPED, Topic};
+use crate::evaluation::rules::{Finding, PromiseKind, STOPPED, TAKES_ALL_THREADS, Topic};
 
 impl Row {
     pub fn shows_data_harm_of(&self, finding: &Finding, w: &System<'_>) -> bool {
@@ -36,43 +37,77 @@ impl Row {
             && self.causes.iter().any(|(kind, _)| bears_on(finding, *kind, w))
     }
 
-    /// Whether a finding is about the part that is short of something here, or about its threads, limiters or pools.
-    fn is_caused_by_limit_of(&self, finding: &Finding, w: &System<'_>) -> bool {
-        let Some(culprit) = self.culprit.filter(|culprit| culprit.lacks != Lacking::Availability) else { return false };
-        is_about(finding, &culprit.part) || finding.at.iter().any(|at| owner(at, w) == Some(culprit.part))
+    /// Whether a finding reports the requests that fail or wait: it is about a cause of the row, and about its failure.
+    pub fn shows_user_harm_of(&self, finding: &Finding, promises: &Promises, w: &System<'_>) -> bool {
+        if self.waits_by(finding, w) {
+            return true;
+        }
+        let mut causes = self.culprit.iter().chain(&self.further).filter(|cause| reports(finding, cause, w)).peekable();
+        if causes.peek().is_none() {
+            return false;
+        }
+        // A part that lacks something at the peak still does so after a loss. No size is enough for a hang.
+        let is_short = causes.any(|cause| cause.lacks != Lacking::Availability)
+            && self.causes.iter().all(|(kind, _)| !matches!(kind, Kind::Hangs | Kind::Down));
+        let mut citing = promises.broken_by(finding.rule.id, &finding.at);
+        is_short && citing.any(|promise| promise.kind == PromiseKind::Load)
+            || self.causes.iter().any(|(kind, _)| self.is_cited_for(*kind, finding, promises, w))
     }
 
-    /// Whether the calls of a finding make users wait in this row.
-    fn waits_by(&self, finding: &Finding) -> bool {
-        let mut calls = finding.at.iter().filter(|at| at.kind == "call");
-        if finding.rule.topic == Topic::LongWait {
-            // A call that outlasts its caller wastes work, but users wait only for that caller.
-            return calls.count() == 1;
-        }
-        calls.all(|call| self.retried.contains(call))
-    }
-
-    pub fn shows_user_harm_of(&self, finding: &Finding, w: &System<'_>) -> bool {
-        // A part that lacks something at the peak still does so after a loss.
-        let is_short = finding.rule.breaks.contains(&PromiseKind::Load) && self.is_caused_by_limit_of(finding, w);
-        if self.is_peak() {
-            return is_short;
-        }
-        self.causes.iter().any(|(kind, part)| match (kind, part) {
-            (Kind::Hangs, Some(part)) => self.waits_by(finding) && waits_for(finding, part, w),
-            (Kind::Machine, Some(part)) => {
-                self.effect.is_harmful && is_about(finding, part) && stops(finding) && bears_on(finding, *kind, w)
+    /// A broken goal has chosen the findings for its failure, and the row cites no others. Without one, the rule says
+    /// which losses it is about.
+    fn is_cited_for(&self, kind: Kind, finding: &Finding, promises: &Promises, w: &System<'_>) -> bool {
+        let promised = PromiseKind::of_failure(kind.mode());
+        let mut has_broken_goal = false;
+        for (_, at) in self.goals.iter().filter(|(own, _)| *own == kind) {
+            let Some(goal) = promises.of(promised, at).filter(|goal| goal.state == State::Broken) else { continue };
+            if goal.findings.iter().any(|cited| cited.id() == (finding.rule.id, &finding.at[..])) {
+                return true;
             }
-            (Kind::Instance | Kind::Zone | Kind::Region, _) => {
-                let mut culprits = self.culprit.iter().map(|culprit| &culprit.part).chain(&self.further);
-                let is_cause = culprits.any(|part| is_about(finding, part)) || self.is_caused_by_limit_of(finding, w);
-                let is_of_loss =
-                    finding.rule == &STOPPED || finding.rule.breaks.contains(&PromiseKind::of_failure(kind.mode()));
-                self.effect.is_tolerated && (is_short || is_cause && is_of_loss && bears_on(finding, *kind, w))
-            }
+            has_broken_goal = true;
+        }
+        let is_expected = match kind {
+            Kind::Machine => true,
+            Kind::Instance | Kind::Zone | Kind::Region => self.effect.is_tolerated,
             _ => false,
-        })
+        };
+        let is_of_loss = finding.rule == &STOPPED || finding.rule.breaks.contains(&promised);
+        !has_broken_goal && is_expected && is_of_loss && bears_on(finding, kind, w)
     }
+
+    /// Whether the calls of a finding make users wait for a part that hangs. Briefs seldom have a goal for that.
+    fn waits_by(&self, finding: &Finding, w: &System<'_>) -> bool {
+        let mut calls = finding.at.iter().filter(|at| at.kind == "call");
+        let are_its_calls = match finding.rule.topic {
+            // A call that outlasts its caller wastes work, but users wait only for that caller.
+            Topic::LongWait => calls.count() == 1,
+            Topic::RetryLoad | Topic::MultipliedRetries => calls.all(|call| self.retried.contains(call)),
+            _ => false,
+        };
+        are_its_calls && awaited(finding, w).is_some_and(|callee| self.hangs(callee))
+    }
+
+    fn hangs(&self, name: Id) -> bool {
+        self.causes.iter().any(|(kind, part)| *kind == Kind::Hangs && part.is_some_and(|part| part.id == Some(name)))
+    }
+
+    /// Whether the text of a finding that it cites has its arithmetic too. That of an instance or a place can be about
+    /// another failure, and one on a deadline or on retries does not count threads.
+    pub fn is_explained_by(&self, finding: &Finding) -> bool {
+        let is_explained = |(kind, part): &(Kind, Option<FieldRef>)| match kind {
+            Kind::Hangs => finding.rule == &TAKES_ALL_THREADS,
+            Kind::Machine => part.is_some_and(|part| is_about(finding, &part)),
+            _ => false,
+        };
+        !self.is_peak() && self.causes.iter().all(is_explained)
+    }
+}
+
+/// Whether a finding is about the part of a cause, or about its threads, limiters or pools.
+fn reports(finding: &Finding, cause: &Culprit, w: &System<'_>) -> bool {
+    let is_of_limit = || finding.at.iter().any(|at| owner(at, w) == Some(cause.part));
+    let is_of_part = is_about(finding, &cause.part) || cause.lacks != Lacking::Availability && is_of_limit();
+    is_of_part && finding.rule.topic.explains(cause.lacks)
 }
 
 fn is_about(finding: &Finding, entity: &FieldRef) -> bool {
@@ -90,23 +125,14 @@ pub(super) fn owner(at: &FieldRef, w: &System<'_>) -> Option<FieldRef> {
     Some(w.service(&place).or_else(|| w.call(&place)?.caller())?.at)
 }
 
-/// Whether a finding is about the calls that wait for a part.
-fn waits_for(finding: &Finding, part: &FieldRef, w: &System<'_>) -> bool {
-    if !matches!(finding.rule.topic, Topic::RetryLoad | Topic::MultipliedRetries | Topic::LongWait) {
-        return false;
-    }
-    let Some(call) = deepest_call(&finding.at, w) else { return false };
+/// The part that the calls of a finding wait for.
+fn awaited(finding: &Finding, w: &System<'_>) -> Option<Id> {
+    let call = deepest_call(&finding.at, w)?;
     // A stall holds the workers of a consumer, and so sends fewer calls.
     if finding.rule.topic == Topic::RetryLoad && call.caller().is_none_or(|s| s.only_consumes()) {
-        return false;
+        return None;
     }
-    call.callee().is_some_and(|callee| callee.at.id == part.id)
-}
-
-/// Whether a finding says that a part stops. A slow restore is about a failure that no row shows.
-fn stops(finding: &Finding) -> bool {
-    let is_of_restore = finding.trace.inputs.iter().any(|input| input.at.field == "backup.restore_time");
-    finding.rule.concern == Concern::Outage && !finding.rule.breaks.is_empty() && !is_of_restore
+    call.callee()?.at.id
 }
 
 /// The kinds of the stated failures that a finding has read.

@@ -22,8 +22,8 @@ pub(in crate::evaluation::assessment) struct Seen {
     pub text: Phrase,
     pub because: Option<Phrase>,
     pub culprit: Option<Culprit>,
-    /// The parts whose limits fail further requests.
-    pub further: Vec<FieldRef>,
+    /// The other causes that its words name.
+    pub further: Vec<Culprit>,
     pub is_harmful: bool,
     /// Whether the brief states too little for any result.
     pub is_unknown: bool,
@@ -77,7 +77,9 @@ pub(super) fn seen(w: &System<'_>, world: &World, result: &Served) -> Seen {
     if keep_failing {
         let further = if are_doomed { Vec::new() } else { result.further_causes(w, world, &causes) };
         own.because = limit.map(|limit| reason(w, result, limit, &further));
-        own.further = further.iter().map(|limit| network.parts[limit.part]).collect_vec();
+        for limit in causes.iter().filter(|limit| !are_doomed && limit.is_of_load()).chain(&further) {
+            own.further.push(Culprit { part: network.parts[limit.part], lacks: limit.lacks() });
+        }
         parts.extend(later(w, world, result));
     }
     parts.extend(datasets(w, result, &mut own));
@@ -367,10 +369,13 @@ fn datasets(w: &System<'_>, result: &Served, own: &mut Seen) -> Vec<Phrase> {
                 all.extend((!own.is_harmful).then(|| phrase!("writes to {} stop", d.id)));
                 own.is_harmful = true;
                 own.because = Some(text.clone());
-                own.further.clear();
+                own.further.retain(|cause| cause.lacks != Lacking::Throughput);
             }
             Writes::AfterFailover | Writes::ByHand => {
-                own.is_harmful |= outcome.writes == Writes::ByHand;
+                if outcome.writes == Writes::ByHand {
+                    own.is_harmful = true;
+                    own.further.push(Culprit { part: d.at, lacks: Lacking::Availability });
+                }
                 own.pause(&d, outcome);
                 let (requests, of) = interrupted(&d, outcome);
                 let is_machine = struck.event == Event::Machines(1);

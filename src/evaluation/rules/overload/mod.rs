@@ -31,6 +31,7 @@ mod without_shedding;
 
 use super::Rule;
 use crate::evaluation::rules::prelude::*;
+pub(crate) use hanging_provider::RULE as TAKES_ALL_THREADS;
 pub(crate) use no_recovery::RULE as NO_RECOVERY;
 
 /// In the order in which findings are listed.
