@@ -46,6 +46,70 @@ fn a_part_that_is_exactly_full_may_serve_every_request() {
 }
 
 #[test]
+fn any_part_that_is_exactly_full_at_the_peak_breaks_the_goal_of_the_peak() {
+    for (kind, fields) in [
+        ("dataset", "product = 'postgresql'"),
+        ("dataset", "product = 'mongodb', service_time.mean = '2ms'"),
+        ("dataset", "product = 'aurora'"),
+        ("service", "replicas = 2"),
+    ] {
+        let with = |capacity: u32| {
+            let call = "call.back = { from = 'orders', to = 'back', timeout = '1s', attempts = 1 }";
+            brief(900, &format!("{kind}.back = {{ {fields}, capacity = '{capacity}/s' }}\n{call}"))
+        };
+        let peak = row(&with(600), "peak");
+        assert_eq!(peak["cause"]["part"], format!("{kind}.back"));
+        assert_says(&peak["because"], "back runs at 100% of its capacity, where its queue can grow");
+        assert!(peak["risk"].is_string() && peak["good"][1].as_f64() > Some(0.999), "{peak}");
+        assert_eq!(promise(&with(600), "peak/workload.web").0, "broken");
+        assert_ne!(promise(&with(700), "peak/workload.web").0, "broken");
+    }
+}
+
+#[test]
+fn threads_that_wait_for_an_overloaded_optional_part_name_that_part_and_no_time() {
+    for (limit, each) in
+        [(THREADS.to_owned(), 240), (THREADS.replace("50", "200"), 280), (THREADS.replace("50", "200"), 240)]
+    {
+        let optional = |timeout: &str| {
+            brief(each, &limit)
+                .replace("timeout = '3s'", &format!("critical = false{timeout}"))
+                .replace(", deadline = '5s'", "")
+        };
+        let because = &row(&optional(""), MACHINE)["because"];
+        assert_says(because, "of its capacity, so requests wait for it, and take all");
+        assert_eq!(promise(&optional(""), "survives/failure.f").0, "open");
+        assert_ne!(promise(&optional(", timeout = '20ms'"), "survives/failure.f").0, "broken");
+    }
+}
+
+#[test]
+fn the_pool_in_front_of_a_part_that_is_full_at_the_peak_is_no_finding() {
+    for (capacity, waits) in [(600, ""), (500, ""), (500, ", timeout = '2s'")] {
+        let store = format!(
+            "dataset.db = {{ product = 'aurora', capacity = '{capacity}/s' }}
+            call.db = {{ from = 'orders', to = 'db', attempts = 3, max_concurrency = 10{waits} }}"
+        );
+        let brief = brief(900, &store);
+        assert_eq!(promise(&brief, "peak/workload.web").0, "broken");
+        assert_eq!(row(&brief, "peak")["cause"]["part"], "dataset.db");
+        assert_eq!(finding(&brief, "PRM-04/call.db"), None, "{capacity}{waits}");
+    }
+}
+
+#[test]
+fn a_hosted_database_queues_its_excess_and_a_service_without_instances_throttles_it() {
+    for (product, throttles) in [("aurora", false), ("cloud_sql", false), ("rds", false), ("dynamodb", true)] {
+        let store = format!(
+            "dataset.db = {{ product = '{product}', capacity = '480/s' }}
+            call.db = {{ from = 'orders', to = 'db', timeout = '1s', attempts = 1 }}"
+        );
+        let good = &row(&brief(900, &store), "peak")["good"];
+        assert_eq!((good[0].as_f64() > Some(0.7), &good[1]), (throttles, &0.8.into()), "{product}");
+    }
+}
+
+#[test]
 fn threads_come_before_an_overload_that_only_their_retries_cause() {
     let threads = "limit.t = { service = 'orders', kind = 'threads', scope = 'instance', limit = 6 }";
     let brief = brief(360, threads).replace("'5ms', inst", "'20ms', inst");

@@ -51,6 +51,12 @@ impl Limit {
         }
     }
 
+    /// Whether it follows from another of the causes of its world.
+    pub fn is_symptom_among(&self, causes: &[Self]) -> bool {
+        let is_own = |cause: &Self| (cause.part, cause.edge) == (self.part, self.edge);
+        self.can_follow() && !causes.is_empty() && !causes.iter().any(is_own)
+    }
+
     /// Gives an overloaded part the whole load. A caller that is overloaded too hides a part of it, but is no relief.
     fn face(&mut self, load: f64) {
         if let Cause::Capacity { per_s, utilisation, .. } = &mut self.cause
@@ -90,7 +96,10 @@ impl Served {
             state.datasets.retain(|struck| !fatal.contains(&struck.part));
             let repaired = walk_once(Model::of(w), &state, world.load, Some(healthy(w)), Overload::Rejects);
             let remaining = repaired.deciding();
-            if remaining.is_empty() && fatal.is_empty() {
+            if remaining.is_empty() && all.iter().any(Limit::is_saturation) && fatal.is_empty() {
+                // Without its queue, a part that is just full fails nothing.
+                all.retain(|limit| limit.is_overload() || !limit.can_follow());
+            } else if remaining.is_empty() && fatal.is_empty() {
                 // The overloaded part is optional, or only its own queue and the retries after it keep it overloaded.
                 let behind = repaired.limits.iter().find_map(|limit| match limit.cause {
                     Cause::Capacity { per_s, utilisation, has_retries, .. }

@@ -5,7 +5,7 @@ use super::gate::{Gate, GateKind, Passage, Unit};
 use super::model::Model;
 use super::reply::Stall;
 use super::state::{Stop, instance_inputs, is_own};
-use super::stores::Ceiling;
+use super::stores::{Ceiling, LimitedUnit};
 use super::world::{Slowdown, World};
 use crate::evaluation::numbers::prelude::*;
 use crate::text::number::{amount, per_s, percent, significant, whole_percent};
@@ -292,6 +292,10 @@ impl Limit {
                         amount(supply),
                         percent(self.lost)
                     ),
+                    // Their wait grows until the threads hold back just enough of the load, so it is no input.
+                    _ if self.behind.is_some() && stall.is_none() => {
+                        phrase!("requests wait for it, and take all {} {noun} of {has}", amount(supply))
+                    }
                     _ if has_other_work => phrase!(
                         "{calls} wait {} each; with its other work, {has} needs {} {noun} and has {}",
                         show_wait(ms),
@@ -307,7 +311,12 @@ impl Limit {
                 }
             }
             Cause::Ceiling { ceiling, per_s: rate } => {
-                let unit = if ceiling.unit.is_empty() { Phrase::new() } else { phrase!("{} of ", ceiling.unit) };
+                let unit = match ceiling.unit {
+                    LimitedUnit::Dataset => "",
+                    LimitedUnit::Node => "a node of ",
+                    LimitedUnit::Shard => "a shard of ",
+                    LimitedUnit::Item => "one item of ",
+                };
                 let counts = if ceiling.counts.is_empty() { Phrase::new() } else { phrase!(" of {}", ceiling.counts) };
                 phrase!("{unit}{id} gets {}{counts}, and handles {}", per_s(rate), per_s(ceiling.per_s))
             }
@@ -379,7 +388,7 @@ impl Limit {
                 for x in d.iter().flat_map(DatasetView::workloads) {
                     t.take(x.mix_writes());
                 }
-                if let Some(d) = d.filter(|_| ceiling.unit == "a node") {
+                if let Some(d) = d.filter(|_| ceiling.unit == LimitedUnit::Node) {
                     d.uncounted_nodes().into_iter().for_each(|nodes| t.wait_for(nodes));
                     if d.workloads().any(reads) {
                         t.take(d.replication().read_path());
@@ -390,6 +399,12 @@ impl Limit {
             Cause::TooLate { stall, .. } => of_call(call_of(w, stall.edge).or(own), &mut t).unwrap_or((part, part)),
             Cause::Timeouts { .. } => of_call(own, &mut t).unwrap_or((part, part)),
         };
+        // A short timeout keeps requests from waiting for a part that they can do without.
+        if let Some((behind, _)) = self.behind {
+            for (edge, _) in w.network().edges.iter().enumerate().filter(|(_, edge)| edge.to == behind) {
+                of_call(call_of(w, edge), &mut t);
+            }
+        }
         // A factor says nothing without the time that it multiplies.
         for (slow, _) in world.slow.iter().filter(|(_, how)| matches!(how, Slowdown::Factor(_))) {
             let timed = w.network().part(slow).map(|slow| &Model::of(w).parts[slow]);

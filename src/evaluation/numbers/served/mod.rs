@@ -29,8 +29,8 @@ pub(crate) use limit::{Cause, Harm, Limit, load_inputs};
 pub(crate) use model::Model;
 pub(crate) use state::{State, Stop, Struck, instance_inputs, least_left, losses, still_reads};
 pub(crate) use stores::{
-    Division, LostReplicas, MODEST_RATE, NodeShare, division, hot_share, item_ceiling, peak_writes, shards_of_a_node,
-    spread_reads, workloads_of,
+    Division, LimitedUnit, LostReplicas, MODEST_RATE, NodeShare, division, hot_share, item_ceiling, peak_writes,
+    shards_of_a_node, spread_reads, workloads_of,
 };
 pub(crate) use walk::Demand;
 pub(crate) use world::{Scope, Slowdown, World, lost_together};

@@ -51,6 +51,8 @@ pub(super) struct Part {
     pub deaf: f64,
     pub gates: Vec<Gate>,
     pub room: Room,
+    /// Each caller that waits for it, with the calls that it can have in flight. Empty if any caller has no such limit.
+    pub callers: Vec<(usize, f64)>,
     pub ceilings: Vec<Ceiling>,
     /// The parts without which its probes fail.
     pub probed: Vec<usize>,
@@ -319,7 +321,10 @@ fn part(w: &System<'_>, at: &FieldRef) -> Part {
         "dataset" => w.dataset(id).map(|d| {
             let own =
                 w.nodes().skip(w.stated().service().len()).find(|node| node.at == *at).map(|node| of_service(&node));
-            let room = if d.is_opaque() { Room { ms: 0.0, ..Room::default() } } else { Room::default() };
+            // A service such as DynamoDB throttles. On the instances of a hosted database, requests queue as elsewhere.
+            let throttles = d.is_opaque()
+                && (d.stated().product().is_none() || d.replication().can(catalogue::Ability::NoInstances));
+            let room = if throttles { Room { ms: 0.0, ..Room::default() } } else { Room::default() };
             let unmixed = d.workloads().find(|x| x.stated().mix().is_none()).filter(|_| super::needs_mix(w, at));
             let unstated_mix = unmixed.map(|x| x.at.field("mix"));
             Part {
@@ -466,16 +471,20 @@ fn hold_back_messages(parts: &mut [Part], network: &Network, sources: &[Source])
 
 /// No more requests can wait at a part than its callers have in flight.
 fn bound_by_callers(parts: &mut [Part], links: &[Link], sources: &[Source]) {
-    let mut in_flight = vec![0.0; parts.len()];
+    let mut callers = vec![Vec::new(); parts.len()];
     for source in sources {
-        in_flight[source.entry] = f64::INFINITY;
+        callers[source.entry].push((source.entry, f64::INFINITY));
     }
     for Link { edge, policy, .. } in links.iter().filter(|link| link.edge.kind == EdgeKind::Waits) {
-        in_flight[edge.to] +=
-            policy.gates.iter().chain(&parts[edge.from].gates).filter_map(Gate::slots).fold(f64::INFINITY, f64::min);
+        let gates = policy.gates.iter().chain(&parts[edge.from].gates);
+        callers[edge.to].push((edge.from, gates.filter_map(Gate::slots).fold(f64::INFINITY, f64::min)));
     }
-    for (part, most) in parts.iter_mut().zip(in_flight) {
-        part.room.requests = part.room.requests.min(most);
+    for (part, callers) in parts.iter_mut().zip(callers) {
+        if callers.is_empty() {
+            part.room.requests = 0.0;
+        } else if callers.iter().all(|(_, in_flight)| in_flight.is_finite()) {
+            part.callers = callers;
+        }
     }
 }
 

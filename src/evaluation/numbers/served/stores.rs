@@ -17,14 +17,21 @@ pub(crate) struct Ceiling {
     /// The load that a read and a write of the dataset add to the limited unit.
     pub weights: [f64; 2],
     pub per_s: f64,
-    /// The limited unit: "a shard".
-    pub unit: &'static str,
+    pub unit: LimitedUnit,
     /// The kind of request that it counts, unless it counts all.
     pub counts: &'static str,
     /// Whether a stated value sets it. A documented or plausible one only says up to which load no answer is needed.
     pub is_stated: bool,
     /// Whether all such units have the same load, and so reach it together.
     pub is_even: bool,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum LimitedUnit {
+    Dataset,
+    Node,
+    Shard,
+    Item,
 }
 
 impl Ceiling {
@@ -195,7 +202,7 @@ pub(super) fn ceilings(d: &DatasetView<'_>, lost: LostReplicas) -> Vec<Ceiling> 
     let kinds = [("reads", p.shard_cap_rps_r(), 3.0 * MODEST_RATE), ("writes", p.shard_cap_rps_w(), MODEST_RATE)];
     for (kind, (counts, each, modest)) in kinds.into_iter().enumerate() {
         let only = |weight: f64| if kind == 0 { [weight, 0.0] } else { [0.0, weight] };
-        let unit = if shards > 1.0 { "a shard" } else { "" };
+        let unit = if shards > 1.0 { LimitedUnit::Shard } else { LimitedUnit::Dataset };
         let own = Ceiling {
             at: each.at,
             weights: only(shares[kind]),
@@ -226,7 +233,7 @@ pub(super) fn ceilings(d: &DatasetView<'_>, lost: LostReplicas) -> Vec<Ceiling> 
 pub(crate) fn item_ceiling(d: &DatasetView<'_>, share: f64) -> Option<Ceiling> {
     let per_s = d.replication().fact(|fact| fact.limit)?.writes_per_key?.0.get();
     let (at, weights) = (d.at.field("partitioning.hot_key"), [0.0, share]);
-    Some(Ceiling { at, weights, per_s, unit: "one item", counts: "writes", is_stated: true, is_even: false })
+    Some(Ceiling { at, weights, per_s, unit: LimitedUnit::Item, counts: "writes", is_stated: true, is_even: false })
 }
 
 /// The share of the reads that any replica answers.
@@ -311,8 +318,15 @@ fn node_share(d: &DatasetView<'_>, lost: LostReplicas, shares: [[f64; 2]; 2], sh
 /// The stated rate and bandwidth of a node.
 fn of_nodes(d: &DatasetView<'_>, node: &NodeShare) -> [Option<Ceiling>; 2] {
     let (weights, rate, nic) = (node.weights, d.node_rate(), d.system().topology().node_capacity_nic());
-    let ceiling =
-        |at, per_s| Ceiling { at, weights, per_s, unit: "a node", counts: "", is_stated: true, is_even: node.is_even };
+    let ceiling = |at, per_s| Ceiling {
+        at,
+        weights,
+        per_s,
+        unit: LimitedUnit::Node,
+        counts: "",
+        is_stated: true,
+        is_even: node.is_even,
+    };
     let size = d.stated().item_bytes().as_ref().and_then(|size| size.p50).map(Size::get).filter(|bytes| *bytes > 0.0);
     [
         rate.value.map(|each| ceiling(rate.at, each.get())),

@@ -310,8 +310,13 @@ impl Row {
             (Verdict::Open, _) => None,
             (Verdict::Short, Measure::Time) => Some("missed"),
             (Verdict::Enough, Measure::Time) => Some("met"),
+            (Verdict::Enough, _) if self.resource == Resource::Requests && self.is_used_up() => Some("no headroom"),
             (other, _) => Some(other.word()),
         }
+    }
+
+    fn is_used_up(&self) -> bool {
+        self.need.zip(self.has).is_some_and(|(need, has)| !exceeds(has, need))
     }
 
     /// Its need in a tolerated failure, or at the peak.

@@ -1,6 +1,6 @@
 //! PRM-04: a part cannot serve the requests that reach it at the peak.
 
-use crate::evaluation::numbers::served::{Cause, World, healthy};
+use crate::evaluation::numbers::served::{Cause, LimitedUnit, World, healthy};
 use crate::evaluation::rules::prelude::*;
 
 rule!("PRM-04" "peak-not-served" Error Justified Overload, "a part cannot serve the peak load", topic Shortage, breaks [Load],
@@ -8,7 +8,12 @@ rule!("PRM-04" "peak-not-served" Error Justified Overload, "a part cannot serve 
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let mut reported = out.reported(rule, &|other| other.breaks.contains(&PromiseKind::Load));
-    for limit in healthy(w).limits.iter().filter(|limit| limit.is_of_load() && !limit.is_chance) {
+    let limits = healthy(w).limits.iter().filter(|limit| limit.is_of_load() && !limit.is_chance).collect_vec();
+    let causes = if limits.len() > 1 { healthy(w).causes(w, &World::default()) } else { Vec::new() };
+    for limit in limits {
+        if limit.is_symptom_among(&causes) {
+            continue;
+        }
         let part = w.network().parts[limit.part];
         if !limit.is_needed && !matches!(limit.cause, Cause::Ceiling { .. })
             || reported.get(&part).is_some_and(|grade| grade.is_proven())
@@ -24,7 +29,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         reported.insert(part, grade);
         out.report(rule, &[&harm.at], harm.trace, |finding| {
             let advice = match limit.cause {
-                Cause::Ceiling { ceiling, .. } if ceiling.unit == "a node" => {
+                Cause::Ceiling { ceiling, .. } if ceiling.unit == LimitedUnit::Node => {
                     "spread reads over more followers, add a cache, or use more or larger nodes"
                 }
                 Cause::Ceiling { .. } => "add shards, and give each operation the shard key",

@@ -66,7 +66,8 @@ impl Walk<'_> {
             let is_overloaded = exceeds(utilisation, 1.0);
             let is_full = is_overloaded || has_waits && utilisation >= SATURATED;
             let is_noted = |limit: &Limit| limit.part == part && limit.is_overload();
-            if is_full && self.model.is_needed[part] && !self.out.limits.iter().any(is_noted) {
+            let holds_requests = self.model.is_needed[part] || has_waits && self.model.is_waited_for(part);
+            if is_full && holds_requests && !self.out.limits.iter().any(is_noted) {
                 let lost = if is_overloaded { 1.0 - utilisation.recip() } else { 0.0 };
                 let per_s = first_attempts[part];
                 let cause = Cause::Capacity { per_s, utilisation, is_bounded: true, has_retries: false };

@@ -304,6 +304,16 @@ impl<'a> Walk<'a> {
         }
     }
 
+    /// The most requests that can wait at a part. Those that its callers have in flight do not shrink with its instances.
+    fn most_waiting(&self, i: usize) -> f64 {
+        let (part, conditions) = (&self.model.parts[i], &self.state.conditions);
+        let own = part.room.requests * conditions[i].left;
+        if part.callers.is_empty() {
+            return own;
+        }
+        own.min(part.callers.iter().map(|(caller, in_flight)| in_flight * conditions[*caller].left).sum())
+    }
+
     fn process(&mut self, i: usize, per_s: f64, rejected: f64) {
         let (part, left, slowdown) = (&self.model.parts[i], self.state.conditions[i].left, self.slowdown(i));
         let work = per_s + rejected * part.reject_cost;
@@ -315,13 +325,14 @@ impl<'a> Walk<'a> {
         };
         self.out.utilisation[i] = Some(utilisation);
         let (room, work_ms, capacity) = (part.room, part.work_ms * slowdown, per_s / utilisation);
-        let longest = room.ms.min(if per_s > 0.0 {
-            1000.0 * room.requests * left / capacity
-        } else {
-            room.requests.min(room.ms)
-        });
+        let waiting = self.most_waiting(i);
+        let longest = room.ms.min(if per_s > 0.0 { 1000.0 * waiting / capacity } else { waiting });
+        // At exactly 100%, a queue grows slowly. A failure may end before that matters, but the peak returns every day.
+        let is_just_full = !exceeds(1.0, utilisation) && !exceeds(utilisation, 1.0);
+        let is_full_at_peak =
+            is_just_full && self.healthy.is_none() && self.model.is_awaited(i) && !self.model.sheds(i);
         let station = &mut self.stations[i];
-        if exceeds(utilisation, 1.0 - part.reserve) {
+        if is_full_at_peak || exceeds(utilisation, 1.0 - part.reserve) {
             // Each request that is shed takes its part of the capacity too.
             let useful = ((1.0 - utilisation * part.reject_cost) / (1.0 - part.reject_cost).max(1e-9))
                 .clamp(0.0, 1.0 - part.reserve);
@@ -329,11 +340,10 @@ impl<'a> Walk<'a> {
                 useful / utilisation,
                 if longest.is_finite() && self.overload != Overload::Rejects { longest } else { 0.0 },
             );
-            station.is_collapsed = self.overload == Overload::Collapses && longest.is_infinite();
-            let (lost, cause) = (
-                1.0 - station.processed,
-                Cause::Capacity { per_s, utilisation, is_bounded: longest.is_finite(), has_retries: false },
-            );
+            let is_bounded = longest.is_finite() && !is_full_at_peak;
+            station.is_collapsed = self.overload == Overload::Collapses && !is_bounded;
+            let (lost, cause) =
+                (1.0 - station.processed, Cause::Capacity { per_s, utilisation, is_bounded, has_retries: false });
             self.note(i, None, lost, false, &cause);
         } else if work_ms > 0.0 && per_s > 0.0 && self.overload != Overload::Rejects {
             // The approximation of Sakasegawa for M/M/c.
