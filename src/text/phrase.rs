@@ -20,6 +20,10 @@ pub(crate) enum Mark {
     Path,
     /// A clause that a short table leaves out, such as the bounds of a model check.
     Detail,
+    /// Words in place of a missing value. They keep their lower case, to stand out among values.
+    Placeholder,
+    /// Words of the author, whose numbers stay as they are written.
+    Authored,
 }
 
 /// A sentence or a part of one. It reads and prints as plain text.
@@ -83,6 +87,24 @@ pub(crate) struct Detail<T>(pub T);
 impl<T: Display> Display for Detail<T> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write_marked(Mark::Detail, || self.0.fmt(f))
+    }
+}
+
+/// Words for [`Mark::Placeholder`].
+pub(crate) struct Placeholder<T>(pub T);
+
+impl<T: Display> Display for Placeholder<T> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write_marked(Mark::Placeholder, || self.0.fmt(f))
+    }
+}
+
+/// Words for [`Mark::Authored`].
+pub(crate) struct Authored<T>(pub T);
+
+impl<T: Display> Display for Authored<T> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write_marked(Mark::Authored, || self.0.fmt(f))
     }
 }
 
@@ -159,7 +181,11 @@ impl Phrase {
     }
 
     pub(crate) fn has_names(&self) -> bool {
-        !self.marks.is_empty()
+        self.marks.iter().any(|(_, mark)| !matches!(mark, Mark::Placeholder | Mark::Authored))
+    }
+
+    pub(crate) fn starts_with_placeholder(&self) -> bool {
+        self.marks.first().is_some_and(|(range, mark)| range.start == 0 && *mark == Mark::Placeholder)
     }
 
     /// Whether it mentions a name.

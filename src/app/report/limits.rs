@@ -5,7 +5,7 @@ use serde::Serialize;
 
 use crate::collect::CollectVec;
 use crate::evaluation::assessment::tables::limits::Variant as JudgedVariant;
-use crate::evaluation::numbers::checks::{self, BuiltIn, Outcome, Standing, Worksheet, Worst};
+use crate::evaluation::numbers::checks::{self, BuiltIn, Outcome, Standing, Worksheet};
 use crate::evaluation::promises::State;
 use crate::model::brief::Edit;
 use crate::model::brief::worksheet::templates::{TEMPLATES, Template};
@@ -37,9 +37,10 @@ struct ScenarioResult<'a> {
 impl<'a> Check<'a> {
     pub fn new(check: &'a checks::Check) -> Self {
         let worst = check.worst.as_ref();
+        let comparison = worst.map(|worst| worst.comparison().into_string());
         let (state, because) = match &check.standing {
-            Standing::Kept => (State::Kept, worst.map(Worst::comparison)),
-            Standing::Broken => (State::Broken, worst.map(Worst::comparison)),
+            Standing::Kept => (State::Kept, comparison),
+            Standing::Broken => (State::Broken, comparison),
             Standing::Open(why) => (State::Open, Some(why.clone())),
             Standing::Absent(why) => (State::NotChecked, Some(why.clone())),
         };

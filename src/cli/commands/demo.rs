@@ -128,7 +128,7 @@ fn list_risks(facts: &Assessment, risks: &[Risk], out: &mut Out) -> io::Result<(
 fn list_goals(facts: &Assessment, out: &mut Out) -> io::Result<()> {
     heading("2. Goals", out)?;
     for goal in goals(&facts.system(), &facts.figures, facts.promises()) {
-        say(2, &format!("{}: {}", goal.name, goal.target), out)?;
+        say(2, &format!("{}: {}", goal.heading.words(), goal.target), out)?;
         say(4, format!("{}: {}", goal.state().words(), goal.reason).trim_end_matches([':', ' ']), out)?;
     }
     say(0, &format!("Design: {}", facts.verdict()), out)

@@ -21,9 +21,6 @@ use crate::parallel::{self, PAIR};
 /// The most columns between the name and the assessment.
 const COLUMNS: usize = 3;
 
-/// The assessment of an option that differs in nothing that is calculated.
-const NO_DIFFERENCE: &str = "no calculated difference";
-
 /// The columns in order of importance.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Column {
@@ -63,6 +60,8 @@ struct Row {
     cells: Vec<Option<Cell>>,
     replicas: u64,
     assessment: String,
+    /// Whether it differs from the present design in nothing that is calculated.
+    is_alike: bool,
     edits: Vec<Edit>,
     /// The rules with new findings.
     new: Vec<&'static str>,
@@ -169,7 +168,7 @@ fn compared(design: &Design<'_>, data: &DatasetView<'_>) -> Option<Options> {
         let fitting = tried.iter().filter(|(v, _)| v.side == side && recommended.is_none_or(|f| f.edits != v.edits));
         let found = fitting.map(|(_, row)| row).find(|row| {
             let solves = about.is_none() || row.cells[0].as_ref().is_none_or(|c| c.rank == 0.0);
-            solves && row.assessment != NO_DIFFERENCE && rows.iter().all(|known| !known.same(row))
+            solves && !row.is_alike && rows.iter().all(|known| !known.same(row))
         });
         rows.extend(found.cloned());
     }
@@ -238,10 +237,20 @@ impl Compare<'_> {
         let replicas = data.replication().n().value.unwrap_or(1);
         let mut new: Vec<&str> = tried.new_problems(self.before).map(|k| k.rule.id).collect_vec();
         new.dedup();
-        let mut row =
-            Row { name, cells, replicas, assessment: String::new(), edits: edits.to_vec(), new, stated: false };
+        let mut row = Row {
+            name,
+            cells,
+            replicas,
+            assessment: String::new(),
+            is_alike: false,
+            edits: edits.to_vec(),
+            new,
+            stated: false,
+        };
         if let Some(own) = own {
-            row.assessment = self.assessment(tried, &row, own);
+            let assessment = self.assessment(tried, &row, own);
+            row.is_alike = assessment.is_none();
+            row.assessment = assessment.unwrap_or_else(|| "no calculated difference".to_owned());
         }
         Some(row)
     }
@@ -302,18 +311,18 @@ impl Compare<'_> {
         }
     }
 
-    /// The advantage of a variant and its cost.
-    fn assessment(&self, tried: &Judged<'_>, row: &Row, own: &DatasetView<'_>) -> String {
+    /// The advantage of a variant and its cost; `None` if it has neither.
+    fn assessment(&self, tried: &Judged<'_>, row: &Row, own: &DatasetView<'_>) -> Option<String> {
         let system = &tried.system;
         let broken = violated(self.design, tried, &row.edits);
         let error = tried.findings().errors_since(self.before).next();
         if let Some(first) = broken.first() {
-            return format!("{}: it breaks {first}", if error.is_some() { "rejected" } else { "insufficient" });
+            return Some(format!("{}: it breaks {first}", if error.is_some() { "rejected" } else { "insufficient" }));
         }
         if let Some(error) = error {
-            return format!("rejected: {}", error.rule.title);
+            return Some(format!("rejected: {}", error.rule.title));
         }
-        let Some(present) = &self.present else { return NO_DIFFERENCE.to_owned() };
+        let present = self.present.as_ref()?;
         let mut gain = None;
         let mut loss = None;
         for (i, column) in ALL.iter().enumerate() {
@@ -344,10 +353,10 @@ impl Compare<'_> {
             };
         }
         match (gain, loss) {
-            (Some(gain), Some(loss)) => format!("possible: {gain}, but {loss}"),
-            (Some(gain), None) => format!("possible: {gain}; no calculated disadvantage"),
-            (None, Some(loss)) => format!("no advantage: {loss}"),
-            (None, None) => NO_DIFFERENCE.to_owned(),
+            (Some(gain), Some(loss)) => Some(format!("possible: {gain}, but {loss}")),
+            (Some(gain), None) => Some(format!("possible: {gain}; no calculated disadvantage")),
+            (None, Some(loss)) => Some(format!("no advantage: {loss}")),
+            (None, None) => None,
         }
     }
 }

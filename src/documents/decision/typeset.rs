@@ -1,5 +1,5 @@
 //! The phrases of the assessment as Markdown: names become code, numbers get their spaces and commas, and all else is
-//! escaped. Text between backticks is code, and text between quotation marks is only escaped.
+//! escaped. Text between backticks is code. Text between quotation marks and words of the author are only escaped.
 
 use std::fmt::Display;
 
@@ -32,9 +32,10 @@ pub(crate) fn typeset(w: &System<'_>, phrase: impl Display) -> String {
 
 /// As a cell or the start of a sentence.
 pub(crate) fn capitalised(w: &System<'_>, text: impl Display) -> String {
-    let text = typeset(w, text);
+    let phrase = Phrase::of(text);
+    let text = typeset(w, &phrase);
     let is_percentile = text.strip_prefix('p').is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()));
-    if is_percentile { text } else { crate::text::capital(&text) }
+    if is_percentile || phrase.starts_with_placeholder() { text } else { crate::text::capital(&text) }
 }
 
 /// With a full stop, unless it is empty or has its own mark.
@@ -134,6 +135,7 @@ fn words(w: &System<'_>, phrase: &Phrase) -> String {
             Some(Mark::Name) => name(w, text),
             Some(Mark::Path) => path(w, text),
             None if follows_name && matches!(text, " > " | " -> ") => " → ".to_owned(),
+            Some(Mark::Placeholder | Mark::Authored) => escaped(text),
             Some(Mark::Detail) | None => escaped(&spaced(text)),
         };
         follows_name = mark == Some(Mark::Name);

@@ -3,7 +3,7 @@
 use super::judge::{Evidence, Judge, Subject};
 use crate::evaluation::flows::{Conclusion, bounded};
 use crate::evaluation::rules::{PromiseKind, VIOLATED};
-use crate::text::{Detail, Phrase, phrase};
+use crate::text::{Authored, Detail, Phrase, phrase};
 
 pub(super) fn invariants(judge: &mut Judge<'_>) {
     for invariant in &bounded(judge.system).invariants {
@@ -19,8 +19,12 @@ pub(super) fn invariants(judge: &mut Judge<'_>) {
                 Evidence::Refuted { text, inputs, rule: &VIOLATED, entities: vec![at] }
             }
         };
-        let subject =
-            Subject { kind: PromiseKind::Invariant, slug: "invariant", at, text: invariant.text.as_str().into() };
+        let subject = Subject {
+            kind: PromiseKind::Invariant,
+            slug: "invariant",
+            at,
+            text: Phrase::of(Authored(&invariant.text)),
+        };
         judge.add(subject, evidence, &|finding| finding.at.first() == Some(&at));
     }
 }

@@ -31,7 +31,7 @@ pub(super) fn invariants(judge: &mut Judge<'_>) {
             let text = phrase!(
                 "{}{}",
                 crate::text::Detail(format!("{}: ", d.id)),
-                invariant.text.as_deref().unwrap_or("its invariant holds").trim_end_matches('.')
+                crate::text::Authored(invariant.text.as_deref().unwrap_or("its invariant holds").trim_end_matches('.'))
             );
             let concerns = |finding: &FindingSummary| {
                 finding.at.contains(&d.at)

@@ -3,7 +3,7 @@
 use super::judge::{Evidence, Judge, Subject, is_about};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{Cause, MODEST_RATE, Model, World, healthy, unread};
-use crate::evaluation::numbers::sizing::{Resource, Row, Subject as Measured, sizing};
+use crate::evaluation::numbers::sizing::{Member, Resource, Row, Subject as Measured, sizing};
 use crate::evaluation::rules::{PromiseKind, TOO_SMALL, UNSERVED};
 use crate::model::system::load::exceeds;
 use crate::text::number::{per_s, whole_percent};
@@ -116,8 +116,8 @@ fn within_capacity(x: &WorkloadView<'_>) -> Evidence {
     let (mut t, mut known, mut has_queue, mut quotas) = (Provenance::new(), Vec::new(), false, Vec::new());
     // The instance with the most partitions runs above the mean.
     let uneven = sizing(w).rows.iter().filter(|row| match row.subject {
-        Measured::Each("instance") => w.service(row.name()).is_some_and(|s| s.most_readers().is_some()),
-        other => other == Measured::Busiest("instance"),
+        Measured::Each(Member::Instance) => w.service(row.name()).is_some_and(|s| s.most_readers().is_some()),
+        other => other == Measured::Busiest(Member::Instance),
     });
     let busiest: foldhash::HashMap<FieldRef, f64> =
         uneven.filter_map(|row| Some((row.at, row.usual? / row.has.filter(|has| *has > 0.0)?))).collect();

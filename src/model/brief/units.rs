@@ -410,11 +410,17 @@ pub fn show_ms(ms: f64) -> String {
     Span::natural(natural.with_number(significant(natural.number())).get()).to_string()
 }
 
+impl<D: Dimension> Quantity<D> {
+    /// Its unit as it is written: "/s".
+    pub(crate) fn suffix(self) -> &'static str {
+        D::UNITS[self.unit as usize].suffix
+    }
+}
+
 impl<D: Dimension> fmt::Display for Quantity<D> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let u = &D::UNITS[self.unit as usize];
         let gap = if D::SPACED { " " } else { "" };
-        write!(f, "{}{gap}{}", show_number(self.number), u.suffix)
+        write!(f, "{}{gap}{}", show_number(self.number), self.suffix())
     }
 }
 

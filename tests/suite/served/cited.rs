@@ -227,3 +227,61 @@ fn a_row_gives_no_waiting_time_for_a_service_that_is_just_full() {
         assert_eq!(users.contains("fail after"), has_time, "{users}");
     }
 }
+
+#[test]
+fn the_row_of_a_hang_keeps_its_threads_unless_its_risk_counts_them() {
+    let hang = |brief: &str| line(&document_of(brief), "| `seats` hangs").to_owned();
+    let slow = "failure.slow = { mode = 'dep_slow', stance = 'tolerate_degraded', scope = ['service.seats'] }\n";
+    let brief = shop("900/s", &format!("{slow}{}", threads(100)));
+    let late = hang(&brief.replace("rate_peak = '900/s'", "rate_peak = '900/s', deadline = '500ms'"));
+    assert!(late.contains("(risk") && late.contains("threads"), "{late}");
+}
+
+#[test]
+fn the_numbers_in_the_words_of_the_author_stay_as_written() {
+    for words in ["if port 5432 is closed", "in the audit of 2027", "with the 1500ms profile"] {
+        let brief = format!(
+            "schema = 7
+            values = {{ jobs = 5000 }}
+            check.jobs = {{ text = 'Jobs', test = 'jobs <= 8000' }}
+            scenario.more = {{ text = '{words}', set = {{ jobs = 9000 }} }}"
+        );
+        let document = document_of(&brief);
+        let risk = line(&document, "exceeds its limit");
+        assert!(risk.contains(&words[1..]) && risk.contains("9,000"), "{risk}");
+    }
+}
+
+#[test]
+fn the_row_of_a_zone_cites_the_risk_that_its_goal_cites() {
+    let single = |product: &str| {
+        format!(
+            "dataset.db = {{ product = '{product}', replication = {{ n = 1, placement = ['eu/a'] }} }}
+            call.db = {{ from = 'api', to = 'db', timeout = '1s', attempts = 1 }}"
+        )
+    };
+    for brief in [
+        shop("900/s", &format!("{ZONE}{}", single("postgresql"))),
+        shop("900/s", &format!("{ZONE}{MACHINE}{}", single("redis"))),
+        shop("190/s", &format!("{ZONE}{MACHINE}{}", threads(11))),
+    ] {
+        let document = document_of(&brief);
+        let cited = |line: &str| line.split_once("(risk").map(|(_, rest)| rest.split(')').next().unwrap().to_owned());
+        let goal = cited(line(&document, "The loss of one zone"));
+        let row = document.lines().find(|row| row.starts_with("| Zone") || row.starts_with("| Any zone")).unwrap();
+        assert!(goal.is_some() && cited(row.split('|').nth(2).unwrap()) == goal, "{goal:?}: {row}");
+    }
+}
+
+#[test]
+fn a_part_that_certainly_stops_is_the_cause_before_one_whose_region_is_assumed() {
+    for product in ["postgresql", "mongodb", "redis"] {
+        let store = format!(
+            "region.us.zones = ['a', 'b', 'c']
+            dataset.db = {{ product = '{product}', replication.n = 1 }}
+            call.db = {{ from = 'seats', to = 'db', timeout = '1s', attempts = 1 }}"
+        );
+        let row = row(&shop("900/s", &store), "lost/region.eu");
+        assert_eq!(row["cause"]["part"], "service.api", "{row}");
+    }
+}

@@ -6,7 +6,7 @@ use super::canvas::{
 use crate::app::cards::{PAGE, places};
 use crate::collect::CollectVec;
 use crate::documents::decision::typeset::spaced;
-use crate::evaluation::numbers::sizing::{Resource, Row, Subject, sizing};
+use crate::evaluation::numbers::sizing::{Member, Resource, Row, Subject, sizing};
 use crate::model::brief::Id;
 use crate::model::system::System;
 use crate::model::system::facts::DatasetView;
@@ -71,8 +71,8 @@ pub(super) fn instances(w: &System<'_>, page: usize, focus: &str, cells: usize) 
         if let Some(own) = main(id) {
             let [bar, mut words] = gauge(own, if is_narrow { 5 } else { 10 });
             let unit = match own.subject {
-                Subject::Each("instance") => "",
-                Subject::Each(unit) => unit,
+                Subject::Each(Member::Instance) => "",
+                Subject::Each(unit) => unit.noun(),
                 Subject::Gate { noun, .. } => noun,
                 _ if w.calls_to(id).all(|call| call.stated().per_request().is_none())
                     && w.service(id).is_some_and(|own| own.is_external()) =>

@@ -91,11 +91,8 @@ pub(super) fn summary(facts: &Assessment, cells: usize) -> Option<Picture> {
     let (w, mut lines) = (facts.system(), Vec::new());
     for (risk, number) in facts.open_risks().iter().zip(1..) {
         let tone = if risk.lead().severity == Severity::Error { Tone::Error } else { Tone::Warn };
-        let fix = risk
-            .fix
-            .iter()
-            .filter_map(|fix| fix.text.split("; ").next())
-            .map(|task| plain_sentence(&w, format!("fix: {task}")));
+        let fix =
+            risk.fix.iter().map(|fix| plain_sentence(&w, crate::text::phrase!("fix: {}", risk.words_of(fix).action)));
         let room = cells.saturating_sub(3);
         let own = wrapped(&plain_sentence(&w, risk.headline(&w)), tone, room)
             .into_iter()

@@ -6,7 +6,7 @@ use crate::documents::decision::typeset::plain_sentence;
 use crate::documents::review;
 use crate::evaluation::assessment::Assessment;
 use crate::evaluation::assessment::risks::Risk;
-use crate::evaluation::assessment::tables::{NOT_STATED, safeguards};
+use crate::evaluation::assessment::tables::safeguards;
 use crate::evaluation::rules::Waivable;
 use crate::model::system::hazards::is_record;
 use crate::text::clip::clip;
@@ -20,9 +20,9 @@ pub(in crate::app::cards) fn decisions(facts: &Assessment) -> Vec<Row> {
 fn as_change(w: &System<'_>, risk: &Risk) -> Option<Edit> {
     const LONGEST: usize = 199;
     let (brief, fix, part) = (w.written(), risk.fix.as_ref()?, risk.lead().at.first()?.id?);
-    let (guardrail, rollback) = safeguards::of(w, risk);
-    // A change lists its differences anyway, and the fix of a flow brings its row. A new target is no work, and has no guardrail.
-    if brief.is_of_change() || fix.edits.iter().any(|edit| edit.path().starts_with("change.")) || guardrail.is_empty() {
+    let safeguards = safeguards::of(w, risk)?;
+    // A change lists its differences anyway, and the fix of a flow brings its row.
+    if brief.is_of_change() || fix.edits.iter().any(|edit| edit.path().starts_with("change.")) {
         return None;
     }
     let plain = |text: &str| clip(plain_sentence(w, text).trim_end_matches('.'), LONGEST);
@@ -31,8 +31,14 @@ fn as_change(w: &System<'_>, risk: &Risk) -> Option<Edit> {
     // The risk leaves the document with its fix, so the row has to give the reason.
     let reason = clip(&risk.headline(w).replace('`', ""), LONGEST);
     let mut row = toml::Table::from_iter([("target".to_owned(), targets.into()), ("before".to_owned(), reason.into())]);
-    for (field, text) in [("after", fix.text.split("; ").next()?), ("guardrail", &guardrail), ("rollback", &rollback)] {
-        row.extend((text != NOT_STATED).then(|| (field.to_owned(), plain(text).into())));
+    let task = risk.words_of(fix).action;
+    let cells = [
+        ("after", Some(&task)),
+        ("guardrail", safeguards.guardrail.known()),
+        ("rollback", safeguards.rollback.known()),
+    ];
+    for (field, text) in cells {
+        row.extend(text.map(|text| (field.to_owned(), plain(text).into())));
     }
     row.extend(brief.get("brief.owner").map(|owner| ("owner".to_owned(), owner)));
     let mut paths = (1..=brief.change.len() + 1).map(|number| format!("change.fix-{number}"));

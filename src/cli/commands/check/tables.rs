@@ -12,9 +12,9 @@ pub(super) fn write(page: &mut Page, facts: &Assessment) {
     let w = facts.system();
     let store = |own: stores::Store| {
         let cells = [
-            ("runs as", own.runs_as),
-            ("waits for", own.write_waits_for),
-            ("node lost", own.machine_loss),
+            ("runs as", Phrase::of(own.runs_as)),
+            ("waits for", Phrase::of(own.write_waits_for)),
+            ("node lost", Phrase::of(own.machine_loss)),
             ("backup", own.backup),
         ];
         let compared = quorums::comparisons(&w).into_iter().find(|quorums| quorums.at == own.at);
@@ -24,13 +24,13 @@ pub(super) fn write(page: &mut Page, facts: &Assessment) {
     table(page, "Stores:", stores::stores(&w).into_iter().map(store));
     let call = |own: calls::CallRow| {
         let cells = [
-            ("peak", own.peak),
-            ("timeout", own.timeout),
+            ("peak", own.peak.into()),
+            ("timeout", Phrase::of(own.timeout)),
             ("attempts", own.attempts),
-            ("amplified", own.amplification),
-            ("safe twice", own.repeat.words().to_owned()),
+            ("amplified", own.amplification.into()),
+            ("safe twice", Phrase::of(own.repeat.cell())),
         ];
-        (format!("{} > {}", own.from.name(), own.to.name()), cells.map(|(label, text)| (label, text.into())).into())
+        (format!("{} > {}", own.from.name(), own.to.name()), cells.into())
     };
     table(page, "Calls:", calls::calls(&w).iter().cloned().map(call));
     let needs = capacity::main_rows(&w)

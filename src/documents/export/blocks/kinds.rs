@@ -7,7 +7,8 @@ use crate::documents::export::page::{
     recovery, risks, rollout, sites, words,
 };
 use crate::evaluation::assessment::failures::{Kind, Row};
-use crate::evaluation::assessment::tables::NOT_STATED;
+use crate::evaluation::assessment::tables::Cell;
+use crate::evaluation::assessment::tables::goals::Heading;
 use crate::evaluation::numbers::sizing::Resource;
 
 type Writer = fn(&Page<'_>) -> String;
@@ -176,13 +177,13 @@ pub(in crate::documents::export) static BLOCKS: &[BlockKind] = &[
     // Some rows of those tables, for a file that places them.
     block("worst-problem", risks::worst),
     block("decisions", design::decisions).label("Key decisions"),
-    block("consistency", |p| goals::of(p, |goal| matches!(goal.name, "Consistency" | "Invariant")))
+    block("consistency", |p| goals::of(p, |goal| matches!(goal.heading, Heading::Consistency | Heading::Invariant)))
         .label("Consistency model")
         .variable("consistency_model"),
-    block("failures", |p| goals::of(p, |goal| goal.name == "Survives"))
+    block("failures", |p| goals::of(p, |goal| goal.heading == Heading::Survives))
         .label("Failure assumptions")
         .variable("failure_assumptions"),
-    block("slo-impact", |p| goals::of(p, |goal| goal.name == "Availability"))
+    block("slo-impact", |p| goals::of(p, |goal| goal.heading == Heading::Availability))
         .label("SLO impact")
         .variable("slo_impact"),
     block("partitioning", |p| {
@@ -210,7 +211,7 @@ pub(in crate::documents::export) static BLOCKS: &[BlockKind] = &[
     block("partitions", |p| paragraphs([goals::cap_stance(p), of_kinds(p, &[Kind::ZoneCut, Kind::RegionCut])]))
         .label("Partition handling")
         .variable("partition_handling"),
-    block("split-brain", |p| design::stores(p, |store| store.is_described && store.machine_loss != NOT_STATED))
+    block("split-brain", |p| design::stores(p, |store| store.is_described && store.machine_loss != Cell::NotStated))
         .label("Failover")
         .variable("split_brain"),
     block("degraded-modes", |p| of_kinds(p, &[Kind::Down, Kind::TwoMachines, Kind::Zone, Kind::Region]))

@@ -6,7 +6,7 @@ use super::{Page, course, table};
 use crate::collect::{CollectVec, OptionalList};
 use crate::documents::export::escape::{code, markdown};
 use crate::evaluation::assessment::risks::Risk;
-use crate::evaluation::assessment::tables::{NOT_STATED, safeguards};
+use crate::evaluation::assessment::tables::{Cell, safeguards};
 use crate::evaluation::numbers::checks::{is_mended_by, worksheet};
 use crate::evaluation::rules::{BROKEN_CHECK, Fix, UNSAFE_ROLLBACK};
 use crate::model::brief::{Change, Id};
@@ -69,7 +69,7 @@ pub(in crate::documents::export) fn changes(p: &Page<'_>) -> String {
         let before = own.before.as_deref().map_or_else(String::new, |before| format!(" (today: {})", markdown(before)));
         (own.after.as_deref().map_or_else(|| code(id), markdown) + &before, own.clone())
     }));
-    let words = |text: &Option<String>| text.as_deref().map_or_else(|| NOT_STATED.to_owned(), markdown);
+    let words = |text: &Option<String>| text.as_deref().map_or_else(|| Cell::NotStated.to_string(), markdown);
     let own = all.iter().map(|(text, own)| {
         let phase = own.phase.as_ref().and_then(|phase| w.phase(phase));
         let loses_data =
@@ -87,15 +87,16 @@ pub(in crate::documents::export) fn changes(p: &Page<'_>) -> String {
     let open = p.design.risks().iter().zip(1..).filter(|(risk, _)| !all.iter().any(|(_, own)| resolves(w, own, risk)));
     let proposed = open.take(PROPOSED).filter_map(|(risk, number)| {
         let fix = risk.fix.as_ref()?;
-        let (guardrail, rollback) = safeguards::of(w, risk);
+        let cells = safeguards::of(w, risk).map(|own| [p.cell(own.guardrail), p.cell(own.rollback)]);
+        let [guardrail, rollback] = cells.unwrap_or_default();
         Some([
             proposal(p, risk, fix),
             String::new(),
             format!("Risk {number}"),
             String::new(),
             words(w.head().stated().owner()),
-            p.cell(&guardrail),
-            p.cell(&rollback),
+            guardrail,
+            rollback,
         ])
     });
     // A longer mitigation stays beside its risk.

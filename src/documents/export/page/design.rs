@@ -6,9 +6,9 @@ use crate::documents::export::block::Table;
 use crate::documents::export::escape::{code, markdown};
 use crate::evaluation::assessment::risks::{Risk, is_unsafe_repeat};
 use crate::evaluation::assessment::tables::calls::{self, CallRow, Repeat};
+use crate::evaluation::assessment::tables::coordination;
 use crate::evaluation::assessment::tables::quorums::{Comparison, comparisons};
 use crate::evaluation::assessment::tables::stores::{self, Store};
-use crate::evaluation::assessment::tables::{NOT_STATED, coordination};
 use crate::evaluation::rules::Topic;
 use crate::evaluation::rules::wording::deepest_call;
 use crate::model::system::FieldRef;
@@ -46,10 +46,9 @@ pub(in crate::documents::export) fn stores(p: &Page<'_>, wanted: impl Fn(&Store)
     let all = stores::stores(p.system()).into_iter().filter(|store| is_known(store) && wanted(store)).collect_vec();
     let (shown, omitted) = worst(p, all, STORES, |store| store.at);
     let rows = shown.iter().map(|store| {
-        let cells =
-            [&store.runs_as, &store.write_waits_for, &store.machine_loss, &store.backup].map(|text| p.cell(text));
-        let [runs_as, waits, loss, backup] = cells;
-        [code(store.at.name()), runs_as, waits, loss, backup]
+        let [runs_as, waits, loss] =
+            [&store.runs_as, &store.write_waits_for, &store.machine_loss].map(|own| p.cell(own));
+        [code(store.at.name()), runs_as, waits, loss, p.cell(&store.backup)]
     });
     let list = table(["Store", "Runs as", "A write waits for", "If a machine fails", "Backup"], rows);
     let compared = comparisons(p.system()).into_iter().filter(|own| shown.iter().any(|store| store.at == own.at));
@@ -91,7 +90,7 @@ pub(in crate::documents::export) fn calls(p: &Page<'_>, wanted: impl Fn(&CallRow
             p.cell(&row.attempts),
             p.marked(p.cell(&row.amplification), multiplies),
             p.marked(
-                p.cell(if p.risks_named(repeats).is_some() { Repeat::Unsafe } else { row.repeat }.words()),
+                p.cell(if p.risks_named(repeats).is_some() { Repeat::Unsafe } else { row.repeat }.cell()),
                 repeats,
             ),
         ]
@@ -132,8 +131,7 @@ pub(in crate::documents::export) fn locks(p: &Page<'_>) -> String {
 pub(in crate::documents::export) fn decisions(p: &Page<'_>) -> String {
     let described = stores::stores(p.system()).into_iter().filter(|store| store.is_described).take(STORES);
     let item = |store: Store| {
-        let waits = (store.write_waits_for != NOT_STATED && !store.write_waits_for.is_empty())
-            .then(|| format!("a write waits for {}", store.write_waits_for));
+        let waits = store.write_waits_for.known().map(|what| crate::text::phrase!("a write waits for {what}"));
         line([
             format!("- {}: {}.", code(store.at.name()), p.text(&store.runs_as)),
             p.sentence(waits.unwrap_or_default()),

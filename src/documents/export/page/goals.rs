@@ -34,7 +34,7 @@ pub(in crate::documents::export) fn of(p: &Page<'_>, wanted: impl Fn(&Goal<'_>) 
     shown.order_by_key(|(_, goal)| goal.state() != State::Broken);
     shown.truncate(ROWS);
     shown.order_by_key(|(place, _)| *place);
-    let rows = shown.iter().map(|(_, goal)| [goal.name.to_owned(), p.cell(&goal.target), result(p, goal)]);
+    let rows = shown.iter().map(|(_, goal)| [goal.heading.words().to_owned(), p.cell(&goal.target), result(p, goal)]);
     paragraphs([table(["Goal", "Target", "Result"], rows), p.more(omitted, "goal", "promises")])
 }
 
@@ -70,11 +70,16 @@ fn result(p: &Page<'_>, goal: &Goal<'_>) -> String {
             // The case that breaks a tolerated failure is news. Other arithmetic is not, if a risk prints it.
             let is_printed = |risk: &Risk| keys.clone().any(|key| risk.prints_numbers_of(key));
             let is_told = goal.promises[0].at.kind != "failure" && p.design.risks().iter().any(is_printed);
-            let state = if is_told { "**Broken**".to_owned() } else { with_reason("**Broken**") };
             let findings = p.design.risks().iter().flat_map(|risk| &risk.findings);
             let mut causes = findings.filter(|f| keys.clone().any(|key| key.id() == (f.rule.id, &f.at[..]))).peekable();
             let is_passing = goal.kind() != Kind::Move && causes.peek().is_some() && causes.all(Finding::is_passing);
-            let state = if is_passing && state == "**Broken**" { state + " during the rollout" } else { state };
+            let state = if !is_told && !goal.reason.is_empty() {
+                with_reason("**Broken**")
+            } else if is_passing {
+                "**Broken** during the rollout".to_owned()
+            } else {
+                "**Broken**".to_owned()
+            };
             state + &risks.map_or_else(String::new, |risks| format!(" ({risks})"))
         }
         State::Kept => with_reason("Kept"),

@@ -30,7 +30,6 @@ use crate::collect::CollectVec;
 use crate::documents::decision::{Design, typeset};
 use crate::evaluation::assessment::assumptions::assumptions;
 use crate::evaluation::assessment::risks::Risk;
-use crate::evaluation::assessment::tables::NOT_STATED;
 use crate::evaluation::numbers::Figure;
 use crate::evaluation::promises::Tally;
 use crate::model::system::System;
@@ -85,8 +84,7 @@ impl<'a> Page<'a> {
     }
 
     fn cell(&self, text: impl Display) -> String {
-        let text = Phrase::of(text);
-        if text.starts_with(NOT_STATED) { self.text(text) } else { typeset::capitalised(self.system(), text) }
+        typeset::capitalised(self.system(), text)
     }
 
     fn sentence(&self, text: impl Display) -> String {

@@ -4,7 +4,7 @@ use super::{Page, paragraphs, table};
 use crate::collect::{CollectVec, OptionalList};
 use crate::documents::decision::of_phase;
 use crate::documents::export::escape::{code, markdown};
-use crate::evaluation::assessment::tables::NOT_STATED;
+use crate::evaluation::assessment::tables::Cell;
 use crate::evaluation::assessment::tables::test_plan::{Test, suggested};
 use crate::model::brief::{AlertSeverity, Rollback};
 use crate::model::system::facts::PhaseView;
@@ -37,7 +37,7 @@ pub(in crate::documents::export) fn phases(p: &Page<'_>) -> String {
             stated.flag().as_deref().map(code).unwrap_or_default(),
             words(stated.entry_gate().as_deref()),
             words(stated.exit_gate().as_deref()),
-            stated.rollback().as_ref().map_or_else(|| NOT_STATED.to_owned(), |back| rollback(p, back)),
+            stated.rollback().as_ref().map_or_else(|| Cell::NotStated.to_string(), |back| rollback(p, back)),
             cost.unwrap_or_default(),
         ]
     });

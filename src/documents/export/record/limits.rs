@@ -31,7 +31,7 @@ fn results(s: &Source<'_>) -> Table {
         };
         for outcome in &check.outcomes {
             let [need, limit] = outcome.shown.clone();
-            add([outcome.words.clone(), need, limit, percent(outcome.usage)]);
+            add([outcome.words.to_string(), need, limit, percent(outcome.usage)]);
         }
         if let Standing::Open(why) | Standing::Absent(why) = &check.standing {
             add([String::new(), String::new(), String::new(), format!("no result: {}", why.replace('`', ""))]);

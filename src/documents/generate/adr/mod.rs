@@ -11,7 +11,7 @@ use crate::documents::decision;
 use crate::documents::decision::Design;
 use crate::documents::export;
 use crate::evaluation::assessment;
-use crate::evaluation::assessment::tables::goals::goals;
+use crate::evaluation::assessment::tables::goals::{Heading, goals};
 use crate::model::brief::escape::markdown;
 use crate::model::system::System;
 use decisions::{Decision, Status};
@@ -75,8 +75,11 @@ fn write(input: &Input<'_>, out: &mut Output) {
 fn context(design: &Design<'_>) -> String {
     let w = design.system();
     let goals = goals(w, design.figures, design.promises());
-    let goals = goals.iter().filter(|goal| matches!(goal.name, "Peak load" | "Availability" | "Latency")).take(4);
-    let goals = goals.map(|goal| decision::typeset::sentence(w, format!("{}: {}", goal.name, goal.target)));
+    let goals = goals
+        .iter()
+        .filter(|goal| matches!(goal.heading, Heading::PeakLoad | Heading::Availability | Heading::Latency))
+        .take(4);
+    let goals = goals.map(|goal| decision::typeset::sentence(w, format!("{}: {}", goal.heading.words(), goal.target)));
     let purpose = w.head().stated().purpose().as_deref().map(decision::prose::sentence);
     purpose.into_iter().chain(goals).collect_vec().join(" ")
 }

@@ -1,6 +1,6 @@
 //! The table of calls: the load of each, its timeout and attempts, the retry amplification, and whether a repeat is safe.
 
-use super::NOT_STATED;
+use super::Cell;
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::Model;
 use crate::model::system::callees::EdgeKind;
@@ -24,16 +24,17 @@ pub(crate) enum Repeat {
 
 impl Repeat {
     /// The answer to "safe to repeat?".
-    pub fn words(self) -> &'static str {
-        match self {
-            Self::Irrelevant => "",
+    pub fn cell(self) -> Cell {
+        let words = match self {
+            Self::Irrelevant => return Cell::Irrelevant,
             Self::OnlyReads => "yes: it only reads",
             Self::Idempotent => "yes, as stated",
             Self::Keyed => "with a key",
             Self::SafeByDefault => "yes (default)",
             Self::Unsafe => "no",
-            Self::NotStated => NOT_STATED,
-        }
+            Self::NotStated => return Cell::NotStated,
+        };
+        Cell::Known(words.into())
     }
 }
 
@@ -46,8 +47,8 @@ pub(crate) struct CallRow {
     /// "webhook", "message", "optional" or nothing.
     pub remark: &'static str,
     pub peak: String,
-    pub timeout: String,
-    pub attempts: String,
+    pub timeout: Cell,
+    pub attempts: Phrase,
     pub amplification: String,
     pub repeat: Repeat,
     /// The attempts of each layer above its callee, and its rates as in `Above`.
@@ -233,7 +234,10 @@ fn of_call(call: &CallView<'_>, place: usize, here: &Above, is_bound: bool) -> C
             () => "",
         },
         peak: peak(call).map_or_else(String::new, |rate| format!("{bound}{}{batch}", per_s(rate))),
-        timeout: timeout(call).unwrap_or_else(|| if is_waiting { NOT_STATED.to_owned() } else { String::new() }),
+        timeout: match timeout(call) {
+            None if !is_waiting => Cell::Irrelevant,
+            other => Cell::stated(other),
+        },
         attempts: attempts(call),
         amplification: amplification(call, here),
         repeat,
@@ -264,12 +268,12 @@ fn timeout(call: &CallView<'_>) -> Option<String> {
     }
 }
 
-fn attempts(call: &CallView<'_>) -> String {
+fn attempts(call: &CallView<'_>) -> Phrase {
     let (known, retry) = (call.attempts(), call.retry());
     let mut text = match () {
-        () if call.retries_by_time() => return "until the timeout".to_owned(),
-        () if !known.stated() => return NOT_STATED.to_owned(),
-        () => format!("{}{}", retry.attempts, by_default(&known)),
+        () if call.retries_by_time() => return phrase!("until the timeout"),
+        () if !known.stated() => return Phrase::of(Cell::NotStated),
+        () => phrase!("{}{}", retry.attempts, by_default(&known)),
     };
     // Without timeouts among them, these retries do not add to a stall.
     let causes = call
@@ -343,11 +347,11 @@ fn delivery(q: &QueueView<'_>, consumer: FieldRef) -> CallRow {
     let stated = q.stated();
     let over = stated.retry_span().map_or_else(String::new, |span| format!(" over {span}"));
     let mut attempts = match (*stated.delivery(), *stated.max_receives()) {
-        (Some(Delivery::AtMostOnce), _) => "at most once".to_owned(),
-        (_, Some(Or::A(most))) => format!("{most}{over}"),
-        (_, Some(Or::B(_))) => format!("unlimited{over}"),
-        (Some(delivery), None) => delivery.in_prose() + &over,
-        (None, None) => NOT_STATED.to_owned(),
+        (Some(Delivery::AtMostOnce), _) => phrase!("at most once"),
+        (_, Some(Or::A(most))) => phrase!("{most}{over}"),
+        (_, Some(Or::B(_))) => phrase!("unlimited{over}"),
+        (Some(delivery), None) => phrase!("{}{over}", delivery.in_prose()),
+        (None, None) => Phrase::of(Cell::NotStated),
     };
     attempts.extend((*stated.dlq() == Some(true)).then_some(", then a dead-letter queue"));
     let is_repeated = *stated.delivery() != Some(Delivery::AtMostOnce);
@@ -358,7 +362,7 @@ fn delivery(q: &QueueView<'_>, consumer: FieldRef) -> CallRow {
         to: consumer,
         remark: "message",
         peak: rate.map_or_else(String::new, |load| per_s(load.proven)),
-        timeout: stated.visibility().map_or_else(String::new, |hidden| format!("{hidden} (visibility)")),
+        timeout: stated.visibility().map_or(Cell::Irrelevant, |hidden| Cell::Known(phrase!("{hidden} (visibility)"))),
         attempts,
         amplification: String::new(),
         factors: Vec::new(),
@@ -380,9 +384,9 @@ fn webhook(call: &CallView<'_>, from: FieldRef, to: FieldRef) -> CallRow {
         to,
         remark: "webhook",
         peak: String::new(),
-        timeout: timeout(call).unwrap_or_default(),
+        timeout: timeout(call).map_or(Cell::Irrelevant, |time| Cell::Known(time.into())),
         attempts: documented
-            .map_or_else(|| attempts(call), |ms| format!("repeated for up to {}, in any order", show_ms(ms))),
+            .map_or_else(|| attempts(call), |ms| phrase!("repeated for up to {}, in any order", show_ms(ms))),
         amplification: String::new(),
         factors: Vec::new(),
         rates: [0.0; 3],

@@ -1,13 +1,13 @@
 //! The tables of transactions and of locks.
 
-use super::NOT_STATED;
+use super::Cell;
 use crate::evaluation::numbers::prelude::*;
 
 #[derive(Debug)]
 pub(crate) struct Transaction {
     pub at: FieldRef,
     pub participants: Phrase,
-    pub protocol: String,
+    pub protocol: Phrase,
     pub steps: Vec<Step>,
 }
 
@@ -25,7 +25,7 @@ pub(crate) struct Lock {
     pub protects: Phrase,
     pub store: Phrase,
     pub lease: Phrase,
-    pub fencing: Phrase,
+    pub fencing: Cell,
 }
 
 /// The name of a part that may be written with its kind.
@@ -45,7 +45,7 @@ pub(crate) fn transactions(w: &System<'_>) -> Vec<Transaction> {
         Transaction {
             at: t.at,
             participants: Phrase::join(stated.participants().elements().map(|own| part(own)), "and"),
-            protocol: stated.protocol().map_or(NOT_STATED, protocol_name).to_owned() + &isolation,
+            protocol: phrase!("{}{isolation}", Cell::stated(stated.protocol().map(protocol_name))),
             steps: stated.steps().elements().filter_map(step).collect_vec(),
         }
     };
@@ -77,15 +77,14 @@ pub(crate) fn locks(w: &System<'_>, figures: &[Figure]) -> Vec<Lock> {
         let needed = needed
             .and_then(|f| f.amount.number())
             .map_or_else(Phrase::new, |ms| phrase!(", of {} needed", show_ms(ms)));
-        let lease =
-            [
-                Some(stated.ttl().as_ref().map_or_else(
-                    || Phrase::from(NOT_STATED),
-                    |ttl| ttl.value().map_or(phrase!("unlimited"), Phrase::of),
-                )),
-                stated.hold_p99().map(|held| phrase!("held for {held} (p99)")),
-                stated.client_margin().map(|margin| phrase!("margin {margin}{needed}")),
-            ];
+        let lease = [
+            Some(stated.ttl().as_ref().map_or_else(
+                || Phrase::of(Cell::NotStated),
+                |ttl| ttl.value().map_or(phrase!("unlimited"), Phrase::of),
+            )),
+            stated.hold_p99().map(|held| phrase!("held for {held} (p99)")),
+            stated.client_margin().map(|margin| phrase!("margin {margin}{needed}")),
+        ];
         let fencing = stated.fencing().as_ref().and_then(|fencing| {
             let checkers = Phrase::join(fencing.checked_by.elements().map(|own| part(own)), "and");
             Some(match fencing.token? {
@@ -104,7 +103,7 @@ pub(crate) fn locks(w: &System<'_>, figures: &[Figure]) -> Vec<Lock> {
                 .or(stated.provider().map(|provider| provider.in_prose().into()))
                 .unwrap_or_default(),
             lease: lease.into_iter().flatten().joined("; "),
-            fencing: fencing.unwrap_or_else(|| Phrase::from(NOT_STATED)),
+            fencing: Cell::stated(fencing),
         }
     };
     w.locks().map(row).collect_vec()

@@ -13,14 +13,14 @@ use crate::evaluation::promises::{Promise, Promises, State, tolerated_event};
 use crate::evaluation::rules::PromiseKind as Kind;
 use crate::model::brief::field_names::fields_in_words;
 use crate::order::Order;
-use crate::text::number::{percent, whole_percent};
+use crate::text::number::{percent, show_number, whole_percent};
 
-/// Evidence of more words for a broken promise is left to the finding.
+/// Evidence of more words for a broken promise does not fit in a cell, and is left to the finding.
 const LONGEST_EVIDENCE: usize = 22;
 
 #[derive(Debug)]
 pub(crate) struct Goal<'a> {
-    pub name: &'static str,
+    pub heading: Heading,
     pub target: Phrase,
     /// It follows the state: the evidence, or the conditions of an open promise. May be empty.
     pub reason: Phrase,
@@ -40,38 +40,81 @@ impl Goal<'_> {
     }
 }
 
-/// The name of a goal, and its place in the table.
-fn name(promise: &Promise, w: &System<'_>) -> (u8, &'static str) {
-    match promise.kind {
-        Kind::Load => (0, "Peak load"),
-        Kind::Objective => match w.slo(promise.at.name()).and_then(|slo| slo.sli().value) {
-            Some(Sli::Availability) | None => (1, "Availability"),
-            Some(Sli::Latency) => (2, "Latency"),
-            Some(Sli::Freshness | Sli::QueueAge) => (3, "Freshness"),
-            Some(_) => (3, "Objective"),
-        },
-        Kind::Consistency | Kind::Staleness => (4, "Consistency"),
-        Kind::NoLoss => (6, "Data loss"),
-        Kind::Recovery => (7, "Recovery"),
-        Kind::Invariant => (8, "Invariant"),
-        Kind::Once => (9, "No duplicates"),
-        Kind::Exclusion => (10, "Lock"),
-        Kind::Atomicity => (11, "Atomicity"),
-        Kind::Residency => (12, "Residency"),
-        Kind::Move => (13, "Move"),
-        Kind::Check => (14, "Limit"),
-        _ => (5, "Survives"),
+/// The first cell of a goal, in the order of the table.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Heading {
+    PeakLoad,
+    Availability,
+    Latency,
+    Freshness,
+    Objective,
+    Consistency,
+    Survives,
+    DataLoss,
+    Recovery,
+    Invariant,
+    NoDuplicates,
+    Lock,
+    Atomicity,
+    Residency,
+    Move,
+    Limit,
+}
+
+impl Heading {
+    fn of(promise: &Promise, w: &System<'_>) -> Self {
+        match promise.kind {
+            Kind::Load => Self::PeakLoad,
+            Kind::Objective => match w.slo(promise.at.name()).and_then(|slo| slo.sli().value) {
+                Some(Sli::Availability) | None => Self::Availability,
+                Some(Sli::Latency) => Self::Latency,
+                Some(Sli::Freshness | Sli::QueueAge) => Self::Freshness,
+                Some(_) => Self::Objective,
+            },
+            Kind::Consistency | Kind::Staleness => Self::Consistency,
+            Kind::NoLoss => Self::DataLoss,
+            Kind::Recovery => Self::Recovery,
+            Kind::Invariant => Self::Invariant,
+            Kind::Once => Self::NoDuplicates,
+            Kind::Exclusion => Self::Lock,
+            Kind::Atomicity => Self::Atomicity,
+            Kind::Residency => Self::Residency,
+            Kind::Move => Self::Move,
+            Kind::Check => Self::Limit,
+            _ => Self::Survives,
+        }
+    }
+
+    pub fn words(self) -> &'static str {
+        match self {
+            Self::PeakLoad => "Peak load",
+            Self::Availability => "Availability",
+            Self::Latency => "Latency",
+            Self::Freshness => "Freshness",
+            Self::Objective => "Objective",
+            Self::Consistency => "Consistency",
+            Self::Survives => "Survives",
+            Self::DataLoss => "Data loss",
+            Self::Recovery => "Recovery",
+            Self::Invariant => "Invariant",
+            Self::NoDuplicates => "No duplicates",
+            Self::Lock => "Lock",
+            Self::Atomicity => "Atomicity",
+            Self::Residency => "Residency",
+            Self::Move => "Move",
+            Self::Limit => "Limit",
+        }
     }
 }
 
 pub(crate) fn goals<'a>(w: &System<'_>, figures: &[Figure], promises: &'a Promises) -> Vec<Goal<'a>> {
     let mut sorted: Vec<&Promise> = promises.all().iter().collect_vec();
-    sorted.order_by_cached_key(|promise| name(promise, w).0);
+    sorted.order_by_cached_key(|promise| Heading::of(promise, w) as u8);
     let mut all: Vec<Goal<'a>> = Vec::new();
     for promise in sorted {
         let (reason, needs_capacity) = reason(w, figures, promise);
         let goal = Goal {
-            name: name(promise, w).1,
+            heading: Heading::of(promise, w),
             target: target(w, promise),
             reason,
             needs_capacity,
@@ -90,7 +133,7 @@ pub(crate) fn goals<'a>(w: &System<'_>, figures: &[Figure], promises: &'a Promis
 
 fn is_alike(a: &Goal<'_>, b: &Goal<'_>) -> bool {
     const IN_A_ROW: usize = 3;
-    let key = |goal: &Goal<'_>| (goal.name, goal.state(), goal.needs_capacity, goal.promises[0].is_waived);
+    let key = |goal: &Goal<'_>| (goal.heading, goal.state(), goal.needs_capacity, goal.promises[0].is_waived);
     key(a) == key(b) && a.reason == b.reason && a.promises.len() < IN_A_ROW
 }
 
@@ -113,7 +156,8 @@ fn for_workload(w: &System<'_>, id: &str) -> Phrase {
 /// "20000 requests/s of 1 kB, 80% reads; mean 15000/s".
 fn load(x: &WorkloadView<'_>) -> Option<Phrase> {
     let stated = x.stated();
-    let mut text = Phrase::from(stated.rate_peak().as_ref()?.to_string().replacen('/', " requests/", 1));
+    let peak = (*stated.rate_peak())?;
+    let mut text = phrase!("{} requests{}", show_number(peak.number()), peak.suffix());
     text.extend(stated.req_bytes().as_ref().and_then(|size| size.p50).map(|size| phrase!(" of {size}")));
     text += &for_workload(x.system(), x.id);
     let reads = stated.mix().as_ref().and_then(|mix| mix.read).filter(|reads| reads.get() > 0.0 && reads.get() < 1.0);
@@ -194,7 +238,7 @@ fn reason(w: &System<'_>, figures: &[Figure], promise: &Promise) -> (Phrase, boo
         w.slo(promise.at.name()).filter(|slo| slo.at == promise.at).map(|slo| about_objective(&slo, figures))
     {
         // A condition that only repeats the target gives room to the facts.
-        let is_timed = name(promise, w).1 != "Availability";
+        let is_timed = Heading::of(promise, w) != Heading::Availability;
         let names_gap = promise.state == State::Open && promise.waits_for.is_empty() && promise.conditions.is_empty();
         if !names_gap && (!known.is_empty() || is_timed && (others.is_empty() || !promise.conditions.is_empty())) {
             sentences.clear();

@@ -193,7 +193,7 @@ fn of_check(check: &Check, variants: &[Variant]) -> Option<Limit> {
     Some(Limit {
         at: check.at,
         name: check.text.as_str().into(),
-        scenario: worst.map(|worst| worst.outcome.words.clone()).unwrap_or_default().into(),
+        scenario: worst.map(|worst| worst.outcome.words.clone()).unwrap_or_default(),
         shown: worst.map(|worst| worst.outcome.shown.clone()).unwrap_or_default(),
         sides: worst.map(Worst::sides).unwrap_or_default().map(Phrase::from),
         usage: worst.map(|worst| worst.outcome.usage),
@@ -217,11 +217,11 @@ fn cell(before: &Check, after: &Check) -> Cell {
     let outcome = &worst.outcome;
     let same = before.outcomes.iter().find(|own| own.scenario == outcome.scenario).or(before.outcomes.first());
     let is_elsewhere = before.worst.as_ref().is_none_or(|own| own.outcome.scenario != outcome.scenario);
-    let mut text = if is_elsewhere { outcome.usage_in_words() } else { percent(outcome.usage) };
+    let mut text = if is_elsewhere { outcome.usage_in_words() } else { percent(outcome.usage).into() };
     if same.is_none_or(|same| same.limit.size != outcome.limit.size) {
         text += &phrase!(": {} of {}", outcome.shown[0], outcome.shown[1]);
     }
-    Cell { text: text.into(), is_exceeded: outcome.is_exceeded() }
+    Cell { text, is_exceeded: outcome.is_exceeded() }
 }
 
 /// `None` where the table of capacity says it all, or where the limit stays far.
@@ -250,7 +250,7 @@ fn of_built_in(sheet: &Worksheet, limit: &BuiltIn, variants: &[Variant]) -> Opti
     Some(Limit {
         at: limit.row.at,
         name: limit.row.title(),
-        scenario: limit.words.as_str().into(),
+        scenario: limit.words.clone(),
         sides: [phrase!("{need} ({})", limit.row.because), has.as_str().into()],
         shown: [need, has],
         usage: Some(limit.usage),

@@ -1,7 +1,7 @@
 //! The tables that describe a design, as rows of plain text. `check` and the document print the same rows.
 //!
 //! A cell holds stated values, the defaults of a named product, and what follows from those. The defaults of dsbench
-//! never appear: such a cell says [`NOT_STATED`], or is empty where the value does not matter.
+//! never appear: such a cell is [`Cell::NotStated`], or is empty where the value does not matter.
 
 pub(crate) mod calls;
 pub(crate) mod capacity;
@@ -14,11 +14,41 @@ pub(crate) mod safeguards;
 pub(crate) mod stores;
 pub(crate) mod test_plan;
 
+use std::fmt;
+
 use indexmap::IndexMap;
 
 use crate::evaluation::numbers::prelude::*;
+use crate::text::Placeholder;
 
-pub(crate) const NOT_STATED: &str = "not stated";
+#[derive(Debug, Clone, PartialEq)]
+pub(crate) enum Cell {
+    Known(Phrase),
+    NotStated,
+    /// The value does not matter, so the cell is empty.
+    Irrelevant,
+}
+
+impl Cell {
+    pub fn known(&self) -> Option<&Phrase> {
+        if let Self::Known(words) = self { Some(words) } else { None }
+    }
+
+    /// A value that the brief should state.
+    pub fn stated(value: Option<impl fmt::Display>) -> Self {
+        value.map_or(Self::NotStated, |value| Self::Known(Phrase::of(value)))
+    }
+}
+
+impl fmt::Display for Cell {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Known(words) => words.fmt(f),
+            Self::NotStated => Placeholder("not stated").fmt(f),
+            Self::Irrelevant => Ok(()),
+        }
+    }
+}
 
 /// The replicas of a dataset in each region; empty unless their number and their zones are stated.
 fn replicas_by_region(d: &DatasetView<'_>) -> IndexMap<&'static str, u64> {

@@ -1,20 +1,26 @@
 //! The guardrail and the rollback to suggest with the fix of a risk.
 
-use super::NOT_STATED;
+use super::Cell;
 use crate::evaluation::assessment::risks::{Risk, is_unsafe_repeat};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::rules::{Topic, Touches};
 use crate::model::brief::Edit;
 
-/// The measurement that the fix must not worsen, and the way back.
-pub(crate) fn of(w: &System<'_>, risk: &Risk) -> (Phrase, Phrase) {
-    // A target changes nothing in the running system.
+pub(crate) struct Safeguards {
+    /// The measurement that the fix must not worsen.
+    pub guardrail: Cell,
+    pub rollback: Cell,
+}
+
+/// `None` for a new target, which changes nothing in the running system.
+pub(crate) fn of(w: &System<'_>, risk: &Risk) -> Option<Safeguards> {
     let is_target = |edits: &[Edit]| matches!(edits, [only] if matches!(split(only), Some((.., "rto" | "rpo"))));
-    let fix = risk.fix.as_ref().filter(|fix| fix.touches != Touches::Promise && !is_target(&fix.edits));
-    let Some(fix) = fix else { return Default::default() };
-    let unknown = || Phrase::from(NOT_STATED);
+    let fix = risk.fix.as_ref().filter(|fix| fix.touches != Touches::Promise && !is_target(&fix.edits))?;
     let edits = fix.plain_edits(w.written());
-    (guardrail(w, risk, &edits).unwrap_or_else(unknown), rollback(w, risk, &edits).unwrap_or_else(unknown))
+    Some(Safeguards {
+        guardrail: Cell::stated(guardrail(w, risk, &edits)),
+        rollback: Cell::stated(rollback(w, risk, &edits)),
+    })
 }
 
 /// The kind of entity that an edit changes, its name and the field.

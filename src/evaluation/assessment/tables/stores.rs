@@ -1,6 +1,6 @@
 //! The table of stores: how each one runs, what a write waits for, and what follows the loss of a machine.
 
-use super::{NOT_STATED, replicas_by_region};
+use super::{Cell, replicas_by_region};
 use crate::evaluation::numbers::outcome::{Event, Lost, Outcome, Writes};
 use crate::evaluation::numbers::prelude::*;
 use crate::model::brief::catalogue::{Ability, Kind};
@@ -9,9 +9,9 @@ use crate::text::count;
 #[derive(Debug)]
 pub(crate) struct Store {
     pub at: FieldRef,
-    pub runs_as: Phrase,
-    pub write_waits_for: Phrase,
-    pub machine_loss: Phrase,
+    pub runs_as: Cell,
+    pub write_waits_for: Cell,
+    pub machine_loss: Cell,
     /// Empty if none is stated.
     pub backup: Phrase,
     /// Whether the brief or its product says how it is replicated.
@@ -23,9 +23,9 @@ pub(crate) struct Store {
 pub(crate) fn stores(w: &System<'_>) -> Vec<Store> {
     let caches = w.caches().filter(|cache| w.dataset(cache.id).is_none()).map(|cache| Store {
         at: cache.at,
-        runs_as: as_cache(&cache),
-        write_waits_for: Phrase::new(),
-        machine_loss: Phrase::new(),
+        runs_as: Cell::Known(as_cache(&cache)),
+        write_waits_for: Cell::Irrelevant,
+        machine_loss: Cell::Irrelevant,
         backup: Phrase::new(),
         is_described: false,
         is_sharded: false,
@@ -36,12 +36,15 @@ pub(crate) fn stores(w: &System<'_>) -> Vec<Store> {
 fn store(d: &DatasetView<'_>) -> Store {
     let is_described = d.replication().is_described();
     // A cache promises nothing about its writes.
-    let unknown = || if d.is_cache() { Phrase::new() } else { Phrase::from(NOT_STATED) };
+    let unknown = || if d.is_cache() { Cell::Irrelevant } else { Cell::NotStated };
     Store {
         at: d.at,
         runs_as: runs_as(d),
-        write_waits_for: write_waits_for(d).filter(|_| is_described).or_else(|| write_level(d)).unwrap_or_else(unknown),
-        machine_loss: machine_loss(d).filter(|_| is_described).unwrap_or_else(unknown),
+        write_waits_for: write_waits_for(d)
+            .filter(|_| is_described)
+            .or_else(|| write_level(d))
+            .map_or_else(unknown, Cell::Known),
+        machine_loss: machine_loss(d).filter(|_| is_described).map_or_else(unknown, Cell::Known),
         backup: backup(d).unwrap_or_default(),
         is_described,
         is_sharded: shards(d).is_some(),
@@ -61,7 +64,7 @@ fn as_cache(cache: &CacheView<'_>) -> Phrase {
     parts.joined(", ")
 }
 
-fn runs_as(d: &DatasetView<'_>) -> Phrase {
+fn runs_as(d: &DatasetView<'_>) -> Cell {
     let (stated, r) = (d.stated(), d.replication());
     let product = stated.product().filter(|product| *product != StoreProduct::Other);
     let engine = stated.engine().filter(|engine| !d.product_title().contains(engine.title()));
@@ -71,14 +74,9 @@ fn runs_as(d: &DatasetView<'_>) -> Phrase {
     replication.extend(replicas(d));
     if r.is_described() {
         let has_scheme = r.scheme().origin == Origin::Stated && !d.is_opaque() && r.n().value > Some(1);
-        let each = |name: Phrase| {
-            if name == "one leader" && *d.partitioning().stated().shards() > Some(1) {
-                name + " for each shard"
-            } else {
-                name
-            }
-        };
-        replication.extend(r.scheme().value.filter(|_| has_scheme).map(scheme_name).map(Phrase::from).map(each));
+        let has_shards = *d.partitioning().stated().shards() > Some(1);
+        replication
+            .extend(r.scheme().value.filter(|_| has_scheme).map(|scheme| scheme_name(scheme, has_shards).into()));
         replication.extend(
             d.settings()
                 .iter()
@@ -100,13 +98,13 @@ fn runs_as(d: &DatasetView<'_>) -> Phrase {
         d.system().cache(d.id).map(|cache| as_cache(&cache)),
     ];
     let parts: Vec<Phrase> = parts.into_iter().flatten().collect_vec();
-    if parts.is_empty() { Phrase::from(NOT_STATED) } else { parts.joined("; ") }
+    if parts.is_empty() { Cell::NotStated } else { Cell::Known(parts.joined("; ")) }
 }
 
-fn scheme_name(scheme: Scheme) -> String {
+fn scheme_name(scheme: Scheme, has_shards: bool) -> String {
     match scheme {
         Scheme::SingleLeaderAsync | Scheme::SingleLeaderSemisync | Scheme::SingleLeaderSyncall => {
-            "one leader".to_owned()
+            if has_shards { "one leader for each shard" } else { "one leader" }.to_owned()
         }
         Scheme::LeaderlessQuorum => "leaderless".to_owned(),
         other => other.in_prose(),

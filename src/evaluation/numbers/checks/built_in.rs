@@ -16,7 +16,7 @@ pub(crate) struct BuiltIn {
     pub scenario: Option<Tag>,
     /// The name of that scenario in JSON, and its words.
     pub scenario_id: String,
-    pub words: String,
+    pub words: Phrase,
     pub is_required: bool,
     /// The multiple of today's peak at which it is reached in that scenario.
     pub reached_at: Option<f64>,
@@ -54,7 +54,7 @@ pub(super) fn all(w: &System<'_>, scenarios: &[Scenario<'_>]) -> Vec<BuiltIn> {
             usage,
             scenario: None,
             scenario_id: row.failure.map_or_else(|| "peak".to_owned(), |failure| failure.to_string()),
-            words: String::new(),
+            words: Phrase::new(),
             is_required: true,
             reached_at: row.runs_out_at,
         }));

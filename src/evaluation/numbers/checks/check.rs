@@ -40,7 +40,7 @@ pub(crate) struct Outcome {
     /// `peak`, `failure.zone`, `growth` or `scenario.slow-provider`.
     pub scenario: String,
     /// "without one machine". Empty if neither the load nor a scenario has a bearing on the check.
-    pub words: String,
+    pub words: Phrase,
     pub is_required: bool,
     pub need: Quantity,
     pub limit: Quantity,
@@ -73,8 +73,9 @@ impl Outcome {
     }
 
     /// "117% without one machine".
-    pub fn usage_in_words(&self) -> String {
-        format!("{} {}", percent(self.usage), self.words).trim_end().to_owned()
+    pub fn usage_in_words(&self) -> Phrase {
+        let usage = percent(self.usage);
+        if self.words.is_empty() { usage.into() } else { phrase!("{usage} {}", self.words) }
     }
 }
 
@@ -88,14 +89,14 @@ impl Worst {
     }
 
     /// "without one machine, it needs 60/s x 2 s = 120, and the limit is 100 (120%)".
-    pub fn comparison(&self) -> String {
+    pub fn comparison(&self) -> Phrase {
         let ([need, limit], outcome) = (self.sides(), &self.outcome);
-        let opening = if outcome.words.is_empty() { String::new() } else { format!("{}, ", outcome.words) };
+        let opening = if outcome.words.is_empty() { Phrase::new() } else { phrase!("{}, ", outcome.words) };
         if outcome.need.is_never() {
-            return format!("{opening}the need is {need}, so it exceeds the limit of {limit}");
+            return phrase!("{opening}the need is {need}, so it exceeds the limit of {limit}");
         }
         let usage = if outcome.usage.is_finite() { format!(" ({})", percent(outcome.usage)) } else { String::new() };
-        format!("{opening}it needs {need}, and the limit is {limit}{usage}")
+        phrase!("{opening}it needs {need}, and the limit is {limit}{usage}")
     }
 
     /// "1.71 times the peak". It is rounded down, so that the check holds there.
@@ -313,9 +314,9 @@ fn explain(w: &System<'_>, setting: &Setting<'_>, all: &mut [&mut Progress<'_>],
             let has_others = check.outcomes.len() > 1;
             if let Some(peak) = check.outcomes.first_mut().filter(|first| first.words.is_empty()) {
                 if let Some(rate) = inputs.rate {
-                    peak.words = format!("at {}", rate.words());
+                    peak.words = phrase!("at {}", rate.words());
                 } else if has_others {
-                    "as stated".clone_into(&mut peak.words);
+                    peak.words = phrase!("as stated");
                 }
             }
             let outcome = check.outcomes[outcome].clone();
@@ -364,10 +365,10 @@ impl Progress<'_> {
         }
         let world = &setting.worlds[trial.world];
         let words = match scenario.kind {
-            Tag::Failure(_) if trial.is_uneven => world.opening().into_string(),
-            Tag::Failure(_) => setting.words.clone(),
+            Tag::Failure(_) if trial.is_uneven => world.opening(),
+            Tag::Failure(_) => Phrase::from(&setting.words),
             Tag::Scenario(_) if trial.is_uneven || world.load != 1.0 => {
-                format!("{} ({})", scenario.words, world.opening())
+                phrase!("{} ({})", scenario.words, world.opening())
             }
             _ => scenario.words.clone(),
         };

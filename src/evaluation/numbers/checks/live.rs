@@ -185,7 +185,7 @@ pub(crate) fn refutation(w: &System<'_>, query: &Query) -> Option<String> {
     let found = if tags.iter().all(|tag| *tag == Tag::Changed) {
         let sheet = if tags.is_empty() { None } else { with_changes(w) };
         let check = sheet.unwrap_or_else(|| worksheet(w)).check(id)?;
-        let worst = check.worst.as_ref().map(Worst::comparison).unwrap_or_default();
+        let worst = check.worst.as_ref().map(Worst::comparison).unwrap_or_default().into_string();
         match &check.standing {
             Standing::Kept => Ok((true, worst)),
             Standing::Broken => Ok((false, worst)),

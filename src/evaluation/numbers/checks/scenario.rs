@@ -7,13 +7,14 @@ use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{Demand, World, demand};
 use crate::evaluation::numbers::sizing::is_specific;
 use crate::model::brief::worksheet::{Sheet, Tag};
+use crate::text::Authored;
 
 #[derive(Debug, Clone)]
 pub(super) struct Scenario<'a> {
     /// The failure or the scenario of the brief that it stands for.
     pub kind: Tag,
     /// Words that follow a result. Empty where the failure gives them.
-    pub words: String,
+    pub words: Phrase,
     /// The factor on all rates.
     pub load: f64,
     /// Whether each workload has grown for a year.
@@ -30,7 +31,7 @@ impl<'a> Scenario<'a> {
     pub fn peak() -> Self {
         Self {
             kind: Tag::Peak,
-            words: String::new(),
+            words: Phrase::new(),
             load: 1.0,
             grows: false,
             sets: Vec::new(),
@@ -50,11 +51,11 @@ impl<'a> Scenario<'a> {
             }
         }
         if brief.workload.values().any(|own| own.growth.is_some_and(|growth| growth.get() > 0.0)) {
-            all.push(Self { words: "after a year of growth".to_owned(), ..Self::of_tags(brief, &[Tag::Growth]) });
+            all.push(Self { words: phrase!("after a year of growth"), ..Self::of_tags(brief, &[Tag::Growth]) });
         }
         for (id, own) in &brief.scenario {
             all.push(Self {
-                words: format!("in the scenario {id}"),
+                words: Phrase::from(format!("in the scenario {id}")),
                 is_required: own.required != Some(false),
                 checks: own.checks.as_ref().map(|checks| checks.iter().map(|check| check.id).collect_vec()),
                 ..Self::of_tags(brief, &[Tag::Scenario(*id)])
@@ -70,7 +71,7 @@ impl<'a> Scenario<'a> {
             if let Tag::Scenario(id) = scenario.kind
                 && let Some(text) = w.written().scenario.get(&id).and_then(|own| own.text.as_deref())
             {
-                scenario.words = filled(w, text, false);
+                scenario.words = Phrase::of(Authored(filled(w, text, false)));
             }
         }
         all

@@ -1,5 +1,6 @@
 //! The limits that a provider meters by the size of an item, and that its customers can raise.
 
+use super::Member;
 use super::cases::{Case, Cases};
 use super::measure::{Measure, bytes, number, rate};
 use super::row::{Resource, Row, Weight};
@@ -74,8 +75,13 @@ pub(super) fn readers(cases: &Cases<'_>, part: usize, d: &DatasetView<'_>) -> Op
     let (worst, (trace, doubt)) = (cases.worst(|case| Some(read(case) * share))?, cases.inputs(part));
     let arithmetic =
         format!("{groups} consumer groups read {}, and {} of that from one", rate(read(worst.case)), percent(share));
-    let row =
-        Row::new(d.at, Resource::Partition, super::Subject::OfBusiest("reads", "partition"), Measure::Rate, cap.at);
+    let row = Row::new(
+        d.at,
+        Resource::Partition,
+        super::Subject::OfBusiest("reads", Member::Partition),
+        Measure::Rate,
+        cap.at,
+    );
     let row = match cap.origin {
         Origin::Stated => row,
         _ => {

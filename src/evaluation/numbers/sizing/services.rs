@@ -1,9 +1,9 @@
 //! The requests that each instance of a service has to handle, and the calls that a provider has to accept.
 
-use super::Subject;
 use super::cases::{Case, Cases, Kind};
 use super::measure::{Measure, number, rate, to_digits};
 use super::row::{Relief, Resource, Row, Weight};
+use super::{Member, Subject};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{Gate, Unit, hot_share, losses};
 use crate::model::system::consumers::Bottleneck;
@@ -40,14 +40,14 @@ impl Partitions {
 }
 
 /// The equal units that share the load of a service: its instances, else its stated places.
-fn units(s: &ServiceView<'_>) -> Option<(f64, &'static str)> {
+fn units(s: &ServiceView<'_>) -> Option<(f64, Member)> {
     if let Some(replicas) = s.stated().replicas().filter(|_| !s.is_external()) {
-        return Some((replicas as f64, "instance"));
+        return Some((replicas as f64, Member::Instance));
     }
     let zones = if s.stated().sites().is_some() { s.serving_zones(&[]) } else { s.zones(&mut Provenance::new()) };
     let zones = zones.filter(|zones| s.stated().placement().is_some() && zones.len() > 1)?;
     let regions: foldhash::HashSet<&str> = zones.iter().map(|zone| region_of(zone)).collect();
-    Some((zones.len() as f64, if regions.len() == zones.len() { "region" } else { "zone" }))
+    Some((zones.len() as f64, if regions.len() == zones.len() { Member::Region } else { Member::Zone }))
 }
 
 /// Whether a service has to process all its load in a case.
@@ -96,10 +96,10 @@ pub(super) fn requests(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> O
         return of_provider(cases, part, s);
     }
     let (is_consumer, units) = (!cases.inboxes(part).is_empty(), units(s));
-    let (all, noun) = units.unwrap_or((1.0, ""));
-    let partitions =
-        cases.only_inbox(part).filter(|_| noun == "instance").and_then(|q| Partitions::of(cases, part, &q));
-    let lacks_instances = |case: &Case| noun != "instance" && losses(&case.world, &s.at).1 > 0;
+    let (all, member) = (units.map_or(1.0, |(all, _)| all), units.map(|(_, member)| member));
+    let has_instances = member == Some(Member::Instance);
+    let partitions = cases.only_inbox(part).filter(|_| has_instances).and_then(|q| Partitions::of(cases, part, &q));
+    let lacks_instances = |case: &Case| !has_instances && losses(&case.world, &s.at).1 > 0;
     let share = |left: f64| match partitions {
         Some(own) => own.share(own.most_of(all * left)),
         None => cases.model.imbalance(part) / (all * left),
@@ -115,23 +115,26 @@ pub(super) fn requests(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> O
     let (left, load, has) = (case.left(part)?, case.demand.parts[part].admitted, supply(cases, part, s, &mut trace));
     s.stated().replicas().map(|_| trace.take(s.replicas()));
     let is_uneven = exceeds(share(left) * all * left, 1.0);
-    let (subject, arithmetic) = match (noun, partitions) {
-        ("", _) if left < 1.0 => {
+    let (subject, arithmetic) = match (member, partitions) {
+        (None, _) if left < 1.0 => {
             (Subject::Plain("all instances"), phrase!("{} of them share {}", whole_percent(left), rate(load)))
         }
-        ("", _) => (Subject::Plain("all instances"), phrase!("{} arrive", rate(load))),
-        (_, Some(own)) if is_uneven => (Subject::Busiest(noun), by_partitions(own, all * left, noun, load)),
-        _ if is_uneven => {
+        (None, _) => (Subject::Plain("all instances"), phrase!("{} arrive", rate(load))),
+        (Some(member), Some(own)) if is_uneven => {
+            (Subject::Busiest(member), by_partitions(own, all * left, member.noun(), load))
+        }
+        (Some(member), _) if is_uneven => {
             let hot = (cases.model.imbalance(part) - 1.0) / (all - 1.0);
-            let keyed = phrase!("{}, and one key has {} of that", sharing(all, left, noun, load), whole_percent(hot));
-            (Subject::Busiest(noun), keyed)
+            let keyed =
+                phrase!("{}, and one key has {} of that", sharing(all, left, member.noun(), load), whole_percent(hot));
+            (Subject::Busiest(member), keyed)
         }
-        _ if s.runs_on_standby(&losses(&case.world, &s.at).0) => {
-            (Subject::Each(noun), sharing(all * left, 1.0, &format!("standby {noun}"), load))
+        (Some(member), _) if s.runs_on_standby(&losses(&case.world, &s.at).0) => {
+            (Subject::Each(member), sharing(all * left, 1.0, &format!("standby {}", member.noun()), load))
         }
-        _ => (Subject::Each(noun), sharing(all, left, noun, load)),
+        (Some(member), _) => (Subject::Each(member), sharing(all, left, member.noun(), load)),
     };
-    let field = s.at.field(if noun == "instance" { "instance_capacity" } else { "capacity" });
+    let field = s.at.field(if has_instances { "instance_capacity" } else { "capacity" });
     let doubt = doubt.or_else(|| cases.all.iter().any(lacks_instances).then(|| s.at.field("replicas")));
     let row = Row {
         units: all,
@@ -140,7 +143,7 @@ pub(super) fn requests(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> O
         ..Row::new(s.at, Resource::Requests, subject, Measure::Rate, has.map_or(field, |(_, at)| at))
     };
     let mut row = row.needing(worst, has.map(|(per_s, _)| per_s / all), &arithmetic);
-    if subject == Subject::Each("instance") && partitions.is_none() && row.field.field != "rate_out" {
+    if subject == Subject::Each(Member::Instance) && partitions.is_none() && row.field.field != "rate_out" {
         row.count_instances(all * left);
     }
     // Without this, the row would seem to misquote the stated capacity.
@@ -152,7 +155,7 @@ pub(super) fn requests(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> O
         let (messages, each) = (count(active.count, "message"), show_ms(active.ms));
         row.remarks.push(phrase!("{messages} at a time / {each} = {}, below its stated capacity", rate(found.per_s)));
     }
-    row.remarks.extend(longest_request(cases, part, s, row.need? * if noun == "instance" { 1.0 } else { all }));
+    row.remarks.extend(longest_request(cases, part, s, row.need? * if has_instances { 1.0 } else { all }));
     if let Some((own, each)) = partitions.zip(row.has).filter(|(_, each)| *each > 0.0) {
         let used = whole_percent(load / (each * all * left));
         row.remarks.extend(is_uneven.then(|| phrase!("all instances together run at {used}")));
@@ -178,7 +181,7 @@ pub(super) fn requests(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> O
     if !is_consumer && cases.all.iter().any(|case| !counts(cases, case, part, false)) {
         row.remarks.push(phrase!("it may shed the excess of a burst or of a degraded mode"));
     }
-    if noun == "instance" && partitions.is_none() {
+    if has_instances && partitions.is_none() {
         autoscale(cases, part, s, &mut row);
     }
     partitions.filter(|_| !row.is_exceeded()).and_then(|own| overloaded_consumer(cases, part, own, &row)).or(Some(row))
@@ -196,7 +199,8 @@ fn overloaded_consumer(cases: &Cases<'_>, part: usize, partitions: Partitions, i
     let (running, load) = (consumers * worst.case.left(part)?, worst.case.demand.parts[part].admitted);
     // A partition that is too much by itself has its own row.
     (exceeds(worst.need, each) && !exceeds(load * partitions.share(1.0), each)).then_some(())?;
-    let row = Row::new(instance.at, Resource::Requests, Subject::Busiest("consumer"), Measure::Rate, q.consumers().at);
+    let row =
+        Row::new(instance.at, Resource::Requests, Subject::Busiest(Member::Consumer), Measure::Rate, q.consumers().at);
     let row = Row { units: consumers, doubt: instance.doubt, trace: instance.trace.clone(), ..row };
     let mut row = row.needing(worst, Some(each), by_partitions(partitions, running, "consumer", load));
     level(cases, part, &mut row);

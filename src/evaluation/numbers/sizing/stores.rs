@@ -1,11 +1,11 @@
 //! The requests and the bytes that a dataset, its nodes and its shards have to carry.
 
-use super::Subject;
 use super::cases::{Case, Cases, Kind};
 use super::measure::{Measure, bytes, number, rate};
 use super::row::{Resource, Row};
 use super::services::from_callers;
 use super::storage::nodes;
+use super::{Member, Subject};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{
     Division, LostReplicas, MODEST_RATE, NodeShare, division, item_ceiling, losses, spread_reads,
@@ -158,9 +158,9 @@ impl Store<'_> {
         let is_mixed = self.cases.unstated_mix(self.part).is_none();
         let sum = if is_mixed { terms.joined(" + ") } else { phrase!("{} reads and writes", number(reads + writes)) };
         let (subject, arithmetic) = if is_even {
-            (Subject::Each("node"), phrase!("({sum}) / {}", count(all, "node")))
+            (Subject::Each(Member::Node), phrase!("({sum}) / {}", count(all, "node")))
         } else {
-            (Subject::Busiest("node"), sum)
+            (Subject::Busiest(Member::Node), sum)
         };
         let stated = [rate_of_node.value.map(|most| (most.get(), rate_of_node.at)), self.by_use(worst.usual)];
         let (mut row, has) =
@@ -204,7 +204,8 @@ impl Store<'_> {
         let of = |case: &Case| case.demand.parts[self.part].operations[kind];
         let worst = cases.worst(|case| case.left(self.part).map(|_| of(case) * busiest[kind]))?;
         let (all, times, is_broker) = (of(worst.case), busiest[kind] * shards, !cases.is_called(self.part));
-        let (noun, is_uneven) = (if is_broker { "partition" } else { "shard" }, exceeds(times, 1.0));
+        let member = if is_broker { Member::Partition } else { Member::Shard };
+        let (noun, is_uneven) = (member.noun(), exceeds(times, 1.0));
         let is_keyed = hot[kind] > 0.0 && !exceeds(times, hot[kind] * shards + 1.0 - hot[kind]);
         let arithmetic = match hot[kind] {
             share if is_keyed => {
@@ -219,9 +220,9 @@ impl Store<'_> {
             _ => phrase!("{} / {}", rate(all), count(number(shards), noun)),
         };
         let subject = match (is_broker, is_uneven) {
-            (true, true) => Subject::Busiest(noun),
-            (true, false) => Subject::Each(noun),
-            (false, true) => Subject::OfBusiest(["reads", "writes"][kind], noun),
+            (true, true) => Subject::Busiest(member),
+            (true, false) => Subject::Each(member),
+            (false, true) => Subject::OfBusiest(["reads", "writes"][kind], member),
             (false, false) => ["reads of each shard", "writes of each shard"][kind].into(),
         };
         let (row, has) = Self::supplied(self.row(Resource::Partition, subject, Measure::Rate, cap.at), [has, None]);

@@ -9,11 +9,10 @@ use crate::evaluation::numbers::prelude::*;
 pub(crate) enum Subject {
     /// One that needs nothing but its label: "connections".
     Plain(&'static str),
-    /// The load of one of several equal units, such as instances or nodes.
-    Each(&'static str),
-    Busiest(&'static str),
+    Each(Member),
+    Busiest(Member),
     /// The reads or the writes of the busiest of them.
-    OfBusiest(&'static str, &'static str),
+    OfBusiest(&'static str, Member),
     /// Threads, a pool, a limiter or a quota: of a service, or of its calls to a callee.
     Gate {
         noun: &'static str,
@@ -31,6 +30,32 @@ pub(crate) enum Subject {
     Restore,
 }
 
+/// One of several equal units that share a load.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Member {
+    Instance,
+    Consumer,
+    Node,
+    Shard,
+    Partition,
+    Zone,
+    Region,
+}
+
+impl Member {
+    pub fn noun(self) -> &'static str {
+        match self {
+            Self::Instance => "instance",
+            Self::Consumer => "consumer",
+            Self::Node => "node",
+            Self::Shard => "shard",
+            Self::Partition => "partition",
+            Self::Zone => "zone",
+            Self::Region => "region",
+        }
+    }
+}
+
 impl From<&'static str> for Subject {
     fn from(label: &'static str) -> Self {
         Self::Plain(label)
@@ -41,9 +66,9 @@ impl fmt::Display for Subject {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match *self {
             Self::Plain(label) | Self::Gate { noun: label, callee: None, is_each: false } => f.write_str(label),
-            Self::Each(unit) => write!(f, "each {unit}"),
-            Self::Busiest(unit) => write!(f, "busiest {unit}"),
-            Self::OfBusiest(kind, unit) => write!(f, "{kind} of the busiest {unit}"),
+            Self::Each(unit) => write!(f, "each {}", unit.noun()),
+            Self::Busiest(unit) => write!(f, "busiest {}", unit.noun()),
+            Self::OfBusiest(kind, unit) => write!(f, "{kind} of the busiest {}", unit.noun()),
             Self::Gate { noun, callee: None, is_each: true } => write!(f, "{noun} of each instance"),
             Self::Gate { noun, callee: Some(callee), is_each: true } => write!(f, "each {noun} for {callee}"),
             Self::Gate { noun, callee: Some(callee), is_each: false } => write!(f, "{noun} for {callee}"),

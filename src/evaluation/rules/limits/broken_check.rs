@@ -27,8 +27,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             }),
             Standing::Kept if check.outcomes.iter().any(Outcome::is_exceeded) => {
                 out.report_at(Severity::Info, rule, &at, trace, |finding| {
-                    let misses = listed(check.other_misses().map(Outcome::usage_in_words), 3);
-                    let finding = finding.about(format!("its use is {misses}, which is not required")).fields(["test"]);
+                    let misses = Phrase::listed(check.other_misses().map(Outcome::usage_in_words), 3);
+                    let finding = finding.about(phrase!("its use is {misses}, which is not required")).fields(["test"]);
                     finding.advise("decide whether that scenario has to be tolerated")
                 });
             }

@@ -25,17 +25,17 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         out.report(rule, &[&after.at], after.trace.clone(), |finding| {
             let (text, advice) = if before.standing != Standing::Broken {
                 (
-                    format!("the changes break it: {}", worst.comparison()),
+                    phrase!("the changes break it: {}", worst.comparison()),
                     "make the changes smaller, or add one that raises this limit",
                 )
             } else if worst.outcome.usage == usage_before {
                 (
-                    "no change affects it".to_owned(),
+                    phrase!("no change affects it"),
                     "add a change with a `set` that makes it hold, or accept it with a waiver",
                 )
             } else {
                 (
-                    format!("the changes are not enough: {}", worst.comparison()),
+                    phrase!("the changes are not enough: {}", worst.comparison()),
                     "make the changes larger, or add another",
                 )
             };

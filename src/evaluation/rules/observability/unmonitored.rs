@@ -11,8 +11,10 @@ rule!("OBS-04" "replication-unwatched" Warn Justified Review, "replication is no
 const NEEDED: [(&str, &[&str], &str); 3] = [
     ("lag", &["K15"], "replica_lag p99 and max"),
     ("divergence", &["K18"], "rows that differ between replicas"),
-    ("leader changes", &["K11", "K12", "K13"], "leader_changes per hour"),
+    ("leader changes", ELECTIONS, "leader_changes per hour"),
 ];
+
+const ELECTIONS: &[&str] = &["K11", "K12", "K13"];
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     // A metric without `on` covers all datasets.
@@ -29,8 +31,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let name = d.at.to_string();
         let monitored =
             |entries: &[&str]| entries.iter().any(|e| covered.contains(&(&name, *e)) || covered.contains(&("", *e)));
-        let applies = |what: &str| what != "leader changes" || scheme.has_leader();
-        let lacks = NEEDED.into_iter().filter(|(what, entries, _)| applies(what) && !monitored(entries)).collect_vec();
+        let applies = |entries: &[&str]| entries != ELECTIONS || scheme.has_leader();
+        let lacks = NEEDED.into_iter().filter(|(_, entries, _)| applies(entries) && !monitored(entries)).collect_vec();
         if lacks.is_empty() {
             continue;
         }

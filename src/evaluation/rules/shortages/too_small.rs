@@ -1,7 +1,7 @@
 //! SIZ-01: a part has less than it needs, and no rule for the cause reports it.
 
 use crate::evaluation::numbers::capacity::MAX_AFTER_FAILURE;
-use crate::evaluation::numbers::sizing::{Resource, Row, Subject, sizing};
+use crate::evaluation::numbers::sizing::{Member, Resource, Row, Subject, sizing};
 use crate::evaluation::rules::overload::PLANNED;
 use crate::evaluation::rules::prelude::*;
 use crate::text::number::whole_percent;
@@ -54,7 +54,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                     .advise(format!("run {instances} instances of this size, for at most {most} utilisation"));
             }
             with_higher_limit(finding, row).advise(match row.resource {
-                _ if row.subject == Subject::Busiest("consumer") => {
+                _ if row.subject == Subject::Busiest(Member::Consumer) => {
                     "run more consumers, so that each reads fewer partitions"
                 }
                 R::Partition => "add shards, and split a key that is too much for one",
@@ -76,7 +76,9 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
 
 /// The instances for the need of a row with some headroom, as many in each zone. `None` where partitions limit them.
 fn enough_instances(w: &System<'_>, row: &Row) -> Option<f64> {
-    let s = w.service(row.name()).filter(|s| row.subject == Subject::Each("instance") && s.most_readers().is_none())?;
+    let s = w
+        .service(row.name())
+        .filter(|s| row.subject == Subject::Each(Member::Instance) && s.most_readers().is_none())?;
     let grows_with_instances = row.field.kind == "service" || row.field.field == "consumers";
     let now = s.stated().replicas().filter(|_| grows_with_instances && s.stated().sites().is_none())? as f64;
     let zones = s.spread_against(FailureMode::ZoneLoss).map_or(1.0, |(_, zones)| zones as f64);

@@ -74,7 +74,13 @@ impl Consistency {
 
     /// The claim as the object of a verb: "linearizability".
     pub(crate) fn as_noun(&self) -> String {
-        self.in_prose().replace("izable", "izability")
+        match self {
+            Self::Level(Level::Linearizable) => "linearizability".to_owned(),
+            Self::Level(Level::Serializable) => "serializability".to_owned(),
+            Self::Level(Level::StrictSerializable) => "strict serializability".to_owned(),
+            Self::Level(Level::StrongSessionSerializable) => "strong session serializability".to_owned(),
+            other => other.in_prose(),
+        }
     }
 
     /// Linearizable, or stronger.

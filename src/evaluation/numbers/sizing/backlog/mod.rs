@@ -2,13 +2,13 @@
 
 mod bursts;
 
-use super::Subject;
 use super::cases::Cases;
 use super::drain;
 use super::measure::{HOUR_MS, Measure, PEAK_MS, bytes, number, rate, time};
 use super::row::{Resource, Row, Weight};
 use super::services::Partitions;
 use super::stores::HOT;
+use super::{Member, Subject};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::Gate;
 use crate::model::system::load::exceeds;
@@ -192,7 +192,12 @@ impl<'a> Flow<'a> {
             because,
             remarks: vec![phrase!("{} times the mean", number(rounded(times, 2)))],
             is_risk: exceeds(times, HOT) && self.consumed.is_none(),
-            ..self.row(Resource::Partition, Subject::Busiest("partition"), Measure::Rate, self.q.at.field("rate_out"))
+            ..self.row(
+                Resource::Partition,
+                Subject::Busiest(Member::Partition),
+                Measure::Rate,
+                self.q.at.field("rate_out"),
+            )
         })
     }
 
