@@ -160,7 +160,10 @@ fn of_rows(rows: &[Row], told: &[Id]) -> IndexSet<Phrase> {
             Assumption::OneAttempt(_) => _ = all.insert("a call without stated attempts is made once".into()),
             Assumption::NoBackoff(_) => _ = all.insert("a retry without a stated backoff follows at once".into()),
             // Only one row uses each, and says so.
-            Assumption::NoWaitForRetry(_) | Assumption::NoHiddenRetries(_) | Assumption::TimedPoolWait(_) => {}
+            Assumption::NoWaitForRetry(_)
+            | Assumption::NoHiddenRetries(_)
+            | Assumption::TimedPoolWait(_)
+            | Assumption::NoTimeout(_) => {}
         }
     }
     unplaced.retain(|id| !told.contains(id));

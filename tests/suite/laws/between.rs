@@ -211,6 +211,7 @@ fn two_values(design: &Design, path: &str) -> [String; 2] {
         "hit_ratio" => ["0.1", "0.95"].map(String::from),
         "attempts" => ["1", "3"].map(String::from),
         "backoff" => ["{ kind = 'none' }", "{ kind = 'fixed', base = '1s', jitter = 'none' }"].map(String::from),
+        "timeout" => ["'20ms'", "'30s'"].map(String::from),
         "max_pending" => ["0", "1000"].map(String::from),
         _ => panic!("no values for {path}"),
     }

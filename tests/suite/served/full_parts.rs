@@ -76,8 +76,10 @@ fn threads_that_wait_for_an_overloaded_optional_part_name_that_part_and_no_time(
                 .replace("timeout = '3s'", &format!("critical = false{timeout}"))
                 .replace(", deadline = '5s'", "")
         };
-        let because = &row(&optional(""), MACHINE)["because"];
-        assert_says(because, "of its capacity, so requests wait for it, and take all");
+        let row = row(&optional(""), MACHINE);
+        assert_says(&row["because"], "of its capacity, so requests wait for it, and take all");
+        assert_says(&row["users"], "has no timeout)");
+        assert_eq!((&row["cause"]["part"], &row["risk"]), (&"service.orders".into(), &"PRT-09/service.orders".into()));
         assert_eq!(promise(&optional(""), "survives/failure.f").0, "open");
         assert_ne!(promise(&optional(", timeout = '20ms'"), "survives/failure.f").0, "broken");
     }

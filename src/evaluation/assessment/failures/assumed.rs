@@ -2,7 +2,7 @@
 
 use crate::evaluation::numbers::outcome::{Event, Lost};
 use crate::evaluation::numbers::prelude::*;
-use crate::evaluation::numbers::served::{Cause, Model, Served, Stop, Unit, World};
+use crate::evaluation::numbers::served::{Cause, Culprit, Lacking, Model, Served, Stop, Unit, World};
 use crate::model::system::wait::wait_of;
 
 /// The most names of one clause.
@@ -27,6 +27,8 @@ pub(crate) enum Assumption {
     NoHiddenRetries(FieldRef),
     /// The timeout of a call includes its wait for a full pool.
     TimedPoolWait(FieldRef),
+    /// An optional call waits for an overloaded part without a timeout.
+    NoTimeout(FieldRef),
 }
 
 impl Assumption {
@@ -40,6 +42,7 @@ impl Assumption {
             Self::NoBackoff(call) | Self::NoWaitForRetry(call) => call.field("backoff"),
             Self::NoHiddenRetries(call) => call.field("hidden_retries"),
             Self::TimedPoolWait(call) => call.field("max_pending"),
+            Self::NoTimeout(call) => call.field("timeout"),
         }
     }
 }
@@ -93,6 +96,24 @@ pub(super) fn certain_stop(w: &System<'_>, world: &World, result: &Served, suspe
     let is_gone = |part: usize| !matches!(result.state.conditions[part].stop, Some(Stop::Unready(_)));
     let certain = result.fatal_parts(w).into_iter().filter(|part| !is_assumed(*part) && is_gone(*part));
     certain.map(|part| model.at(part)).min_by_key(|at| (at.kind, at.id))
+}
+
+/// The calls without a stated timeout to an overloaded part that requests can do without.
+pub(super) fn untimed_calls(w: &System<'_>, culprit: Culprit) -> Vec<Assumption> {
+    let mut all = Vec::new();
+    let Some(part) = w.network().part(&culprit.part) else { return all };
+    if culprit.lacks != Lacking::Throughput || Model::of(w).is_needed[part] {
+        return all;
+    }
+    for edge in w.network().edges.iter().filter(|edge| edge.to == part) {
+        if let Some(call) = edge.call.and_then(|number| w.call_at(number))
+            && call.is_awaited()
+            && !call.timeout().stated()
+        {
+            all.push(Assumption::NoTimeout(call.at));
+        }
+    }
+    all
 }
 
 fn places(w: &System<'_>, world: &World, result: &Served) -> Vec<Assumption> {
@@ -227,6 +248,7 @@ pub(super) fn condition(w: &System<'_>, assumed: &[Assumption]) -> Phrase {
                 clauses.push(phrase!("{} is retried without a backoff, which would hold threads", named(call)));
             }
             Assumption::NoHiddenRetries(call) => clauses.push(phrase!("the client of {} does not retry", named(call))),
+            Assumption::NoTimeout(call) => clauses.push(phrase!("{} has no timeout", named(call))),
             Assumption::TimedPoolWait(call) => {
                 clauses.push(phrase!("the timeout of {} includes the wait for its pool, which is full", named(call)));
             }

@@ -83,7 +83,10 @@ fn row(w: &System<'_>, world: &World, result: &Served, is_tolerated: bool) -> Ro
         seen.culprit = Some(Culprit { part, lacks: Lacking::Availability });
         seen.because = Some(phrase!("{} stops", part.name()));
     }
-    let by_cell = if seen.is_unknown { Assumed::default() } else { assumed::assumed(w, world, result) };
+    let mut by_cell = if seen.is_unknown { Assumed::default() } else { assumed::assumed(w, world, result) };
+    if let Some(culprit) = seen.culprit {
+        by_cell.users.extend(assumed::untimed_calls(w, culprit));
+    }
     let assumed = [&by_cell.users[..], &by_cell.data].concat();
     let mut good = seen.good;
     if let Some([_, most]) = &mut good

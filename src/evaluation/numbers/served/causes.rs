@@ -207,6 +207,10 @@ impl Served {
                 return Some(Culprit { part: at, lacks: Lacking::Availability });
             }
         }
-        causes.first().map(|limit| Culprit { part: model.at(limit.part), lacks: limit.lacks() })
+        let first = causes.first()?;
+        Some(match first.behind {
+            Some((part, _)) => Culprit { part: model.at(part), lacks: Lacking::Throughput },
+            None => Culprit { part: model.at(first.part), lacks: first.lacks() },
+        })
     }
 }
