@@ -63,7 +63,7 @@ fn goals_match_rows(answer: &Answer, trial: &mut Trial) {
 fn references(answer: &Answer, trial: &mut Trial) {
     for row in answer.list("failures") {
         let Some(risk) = answer.finding(&row["risk"]) else { continue };
-        let told = format!("{} {} {} {}", row["parts"], row["cause"], row["users"], row["data"]);
+        let told = format!("{} {} {} {} {}", row["parts"], row["cause"], row["users"], row["because"], row["data"]);
         let is_named = |entity: &str| entity.split(['.', '-']).skip(1).any(|name| told.contains(name));
         trial.expect(texts(&risk["entities"]).into_iter().any(is_named), || format!("{row} cites {}", risk["key"]));
     }

@@ -3,7 +3,7 @@
 use super::{Harm, Kind, Row};
 use crate::evaluation::assessment::risks::is_unsafe_repeat;
 use crate::evaluation::numbers::prelude::*;
-use crate::evaluation::numbers::served::{Culprit, Lacking};
+use crate::evaluation::numbers::served::{Culprit, Lacking, Model};
 use crate::evaluation::promises::{Promises, State};
 use crate::evaluation::rules::wording::deepest_call;
 use crate::evaluation::rules::{Finding, PromiseKind, STOPPED, TAKES_ALL_THREADS, Topic};
@@ -42,7 +42,8 @@ impl Row {
         if self.waits_by(finding, w) {
             return true;
         }
-        let mut causes = self.culprit.iter().chain(&self.further).filter(|cause| reports(finding, cause, w)).peekable();
+        let is_reported = |cause: &&Culprit| reports(finding, cause, w) && !self.assumes_spread_of(&cause.part, w);
+        let mut causes = self.culprit.iter().chain(&self.further).filter(is_reported).peekable();
         if causes.peek().is_none() {
             return false;
         }
@@ -52,6 +53,14 @@ impl Row {
         let mut citing = promises.broken_by(finding.rule.id, &finding.at);
         is_short && citing.any(|promise| promise.kind == PromiseKind::Load)
             || self.causes.iter().any(|(kind, _)| self.is_cited_for(*kind, finding, promises, w))
+    }
+
+    /// Whether it is about a place, and only assumes what an optional service loses there. The finding on that service
+    /// is then sized for one lost instance, and its fix can leave the row as it is.
+    fn assumes_spread_of(&self, part: &FieldRef, w: &System<'_>) -> bool {
+        let Some(service) = w.service(part.name()).filter(|service| service.at == *part) else { return false };
+        let is_optional = w.network().part(part).is_some_and(|part| !Model::of(w).is_needed[part]);
+        is_optional && !service.placement().stated() && self.causes.iter().any(|(_, struck)| struck.is_none())
     }
 
     /// A broken goal has chosen the findings for its failure, and the row cites no others. Without one, the rule says
