@@ -88,6 +88,12 @@ impl<'a> QueueView<'a> {
 }
 
 impl<'a> CallView<'a> {
+    /// The limiters in its client. A name that a service has too means that service.
+    pub(crate) fn limiters(&self) -> impl Iterator<Item = LimiterView<'a>> + use<'a> {
+        let (w, id) = (self.system(), *self.id);
+        w.limiters_on(&id).filter(move |_| w.service(&id).is_none())
+    }
+
     /// The attempts, if it is stated that there are several.
     pub(crate) fn stated_retries(&self) -> Option<u32> {
         (self.attempts().stated() && self.retries()).then(|| self.retry().attempts).filter(|n| *n > 1)

@@ -89,7 +89,7 @@ impl CallView<'_> {
 
     /// Its limiters and its pool.
     pub(crate) fn gates(&self) -> impl Iterator<Item = Gate> {
-        self.system().limiters_on(self.id).filter_map(|l| l.gate()).chain(self.pool())
+        self.limiters().filter_map(|l| l.gate()).chain(self.pool())
     }
 }
 

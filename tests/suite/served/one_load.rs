@@ -117,3 +117,22 @@ fn a_store_behind_a_slow_consumer_has_the_load_of_today_and_is_sized_for_more() 
         assert!(json(&["derive"], &brief)["capacity"].to_string().contains(need), "{brief}");
     }
 }
+
+#[test]
+fn a_limiter_on_a_service_does_not_also_limit_a_call_with_its_name() {
+    for limit in ["kind = 'token_bucket', limit = '200/s'", "kind = 'fixed_concurrency', limit = 30", "limit = '400/s'"]
+    {
+        let state = |call: &str| {
+            let brief = format!(
+                "schema = 6
+                workload.web = {{ entry_service = 'api', rate_peak = '600/s' }}
+                service.api = {{ replicas = 1, capacity = '9000/s' }}
+                service.seats = {{ replicas = 6, capacity = '9000/s', service_time.mean = '100ms' }}
+                limiter.l = {{ on = 'seats', scope = 'instance', {limit} }}
+                call.{call} = {{ from = 'api', to = 'seats', timeout = '1s', attempts = 1 }}"
+            );
+            super::promise(&brief, "peak/workload.web").0
+        };
+        assert_eq!([state("seats"), state("reserve")], ["kept", "kept"], "{limit}");
+    }
+}

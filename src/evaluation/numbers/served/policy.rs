@@ -99,7 +99,7 @@ impl Policy {
             Some(Or::B(percentile)) => (f64::INFINITY, 1.0 - percentile.0 / 100.0, retry.hedged - 1.0),
             None => (f64::INFINITY, 0.0, retry.hedged - 1.0),
         });
-        let limiters = w.limiters_on(c.id).filter_map(|l| Gate::of_limiter(&l));
+        let limiters = c.limiters().filter_map(|l| Gate::of_limiter(&l));
         let of_caller = stated.from().iter().flat_map(|from| w.limits_of(from));
         let limits =
             of_caller.filter(|l| l.used_by().is_some_and(|by| by.id == c.id)).filter_map(|l| Gate::of_limit(&l));

@@ -152,7 +152,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for c in w.calls().filter(|c| c.stated().max_concurrency().is_some()) {
         // A limiter on the same call acts before the pool.
         let (Some(mut load), Some(callee)) = (c.offered().cloned(), c.callee()) else { continue };
-        w.limiters_on(c.id).filter_map(|l| l.gate()).for_each(|gate| load.pass(&gate));
+        c.limiters().filter_map(|l| l.gate()).for_each(|gate| load.pass(&gate));
         let needed = || w.stated().call().get(c.id).is_none_or(|call| !answers_without(call));
         let pools = c.pool().map(|pool| timed(w, pool)).into_iter().chain(slowed_pool(&c)).collect_vec();
         if !pools.iter().any(|pool| compare(rule, out, pool, &load, needed))

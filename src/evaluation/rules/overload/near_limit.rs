@@ -224,7 +224,7 @@ impl Resource<'_> {
     /// The limiters of the calls that count against a quota, each with the rate of all its instances.
     fn limiters(&self) -> Vec<(Gate, f64)> {
         let calls = if self.is_rate { self.l.calls() } else { Vec::new() };
-        let gates = calls.iter().flat_map(|c| c.system().limiters_on(c.id)).filter_map(|l| l.gate());
+        let gates = calls.iter().flat_map(CallView::limiters).filter_map(|l| l.gate());
         gates.filter(|g| g.held_ms.is_none()).map(|g| (g.clone(), g.limit * g.copies.least)).collect_vec()
     }
 

@@ -105,11 +105,7 @@ fn guards_of(c: &CallView<'_>, hosts: u32) -> Guards {
         breaker: breaker_of(c),
         ejection,
         pool: stated.max_concurrency().or_else(of_limit).map(|size| Pool { size: small(size), pending }),
-        gates: w
-            .limiters_on(c.id)
-            .filter_map(|l| gate_of(&l))
-            .chain(limits().filter_map(|l| resource_gate(&l)))
-            .collect_vec(),
+        gates: c.limiters().filter_map(|l| gate_of(&l)).chain(limits().filter_map(|l| resource_gate(&l))).collect_vec(),
         throttle: sheds.find(|s| s.kind().value == Some(ShedKind::AdaptiveThrottle)).and_then(|s| s.k().value),
     }
 }
