@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use super::{assert_says, finding, json, promise, row};
+use crate::page::document_of;
 
 const MACHINE: &str = "instance/service.orders";
 
@@ -183,4 +184,54 @@ fn a_pool_that_rejects_at_once_is_the_cause_of_a_simulation() {
     let brief = brief(900, "").replace("attempts = 1", "attempts = 1, max_concurrency = 1, max_pending = 0");
     let scenario = simulated(&brief, "capacity:orders");
     assert!(scenario["fixes"].to_string().contains("call.orders.max_concurrency"), "{scenario}");
+}
+
+/// `back` gets the 600/s of orders.
+fn with_back(back: &str, capacity: u32) -> String {
+    let call = "call.back = { from = 'orders', to = 'back', timeout = '300ms', attempts = 1 }";
+    brief(900, &format!("{back}, capacity = '{capacity}/s' }}\n{call}"))
+}
+
+const STORES: [&str; 3] = [
+    "dataset.back = { product = 'aurora'",
+    "dataset.back = { product = 'postgresql'",
+    "dataset.back = { product = 'mongodb', service_time.mean = '2ms'",
+];
+
+#[test]
+fn a_store_that_is_exactly_full_is_an_error_and_has_no_headroom() {
+    for store in STORES {
+        let brief = with_back(store, 600);
+        let risk = row(&brief, "peak")["risk"].as_str().unwrap().to_owned();
+        assert_eq!(finding(&brief, &risk).unwrap().0, "error", "{risk}: {store}");
+        assert!(document_of(&brief).contains("600/s: no headroom"), "{store}");
+        assert!(!document_of(&with_back(store, 900)).contains("no headroom"), "{store}");
+    }
+}
+
+#[test]
+fn the_numbers_of_a_run_above_the_peak_say_so() {
+    for store in STORES {
+        let (grade, text) = finding(&with_back(store, 650), "OVL-24/dataset.back").unwrap();
+        assert!(grade == "warn" && text.contains("With 10% more load: ") && text.contains("660/s"), "{text}");
+    }
+}
+
+#[test]
+fn an_overload_comes_before_the_threads_of_the_same_part_also_if_it_may_degrade() {
+    for (product, each) in [("redis", 8), ("redis", 16), ("valkey", 12)] {
+        let brief = format!(
+            "schema = 6
+            region.eu.zones = ['a', 'b', 'c']
+            workload.web = {{ entry_service = 'api', rate_peak = '120/s' }}
+            failure.f = {{ mode = 'zone_loss', stance = 'tolerate_degraded' }}
+            service.api = {{ replicas = 2, placement = ['eu/*'], instance_capacity = '72/s' }}
+            limit.t = {{ service = 'api', kind = 'threads', scope = 'instance', limit = {each} }}
+            dataset.seen = {{ product = '{product}', replication = {{ n = 1, placement = ['eu/a'] }}, class = 'cache' }}
+            call.seen = {{ from = 'api', to = 'seen', timeout = '200ms', attempts = 1, critical = false }}"
+        );
+        assert_eq!(row(&brief, "lost/zone.eu/a")["cause"]["lacks"], "throughput");
+        let (state, evidence) = promise(&brief, "survives/failure.f");
+        assert!(state == "broken" && evidence.contains("167% of its capacity"), "{evidence}");
+    }
 }

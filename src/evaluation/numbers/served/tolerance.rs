@@ -275,11 +275,17 @@ impl Trial<'_> {
                     .all(|(own, is_needed)| own.is_working() || !is_needed)
         };
         let fatal = result.fatal_parts(w);
-        for limit in &result.causes(w, world) {
+        let causes = result.causes(w, world);
+        // A part rejects nothing in an orderly way while calls that wait hold its threads.
+        let is_held_up = |part: usize| causes.iter().any(|other| other.part == part && other.has_bystanders());
+        for limit in &causes {
             // Users see only the lost part; this limit is what they would meet next.
             let is_hidden = !fatal.is_empty() && limit.lacks() != Lacking::Availability && result.are_all_doomed(w);
             // A degraded service may fail the requests that need a failed part, and those that it rejects to serve others.
-            let helps = limit.is_controlled() && !(limit.is_full_pool() && serves_none(limit.part) || starves(limit));
+            let is_futile = limit.is_full_pool() && serves_none(limit.part)
+                || limit.is_overload() && is_held_up(limit.part)
+                || starves(limit);
+            let helps = limit.is_controlled() && !is_futile;
             let is_expected = world.names(&parts[limit.part]) || limit.is_chance || helps;
             let is_known = || {
                 let Some(place) = self.harmed.get(&parts[limit.part]) else { return false };

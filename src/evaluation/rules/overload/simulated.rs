@@ -1,12 +1,17 @@
 //! The finding of a failed simulation, for the rules that report one.
 
+use crate::evaluation::numbers::served::{World, healthy};
 use crate::evaluation::rules::merge::Located;
 use crate::evaluation::rules::prelude::*;
 use crate::evaluation::simulation::Fault;
 use crate::evaluation::simulation::evidence::Collapse;
 
-/// Whether an earlier rule on load or timeouts has reported one of the parts of a collapse, with this grade or worse.
+/// Whether another rule on load or timeouts reports one of the parts of a collapse, with this grade or worse.
 pub(super) fn is_explained(rule: &Rule, w: &System<'_>, out: &Out<'_>, collapse: &Collapse, grade: Grade) -> bool {
+    // PRM-04 runs later, and a warning of a narrow margin would hide its error.
+    if grade == Grade::Warning && is_overloaded_at_peak(w, collapse) {
+        return true;
+    }
     // A service stands for its calls, queues, limits and caches.
     let service = |at: &FieldRef| {
         let id = at.id?;
@@ -33,6 +38,16 @@ pub(super) fn is_explained(rule: &Rule, w: &System<'_>, out: &Out<'_>, collapse:
         f.grade() <= grade || f.grade() == Grade::Warning && f.at().iter().any(|at| at.kind == "limiter")
     };
     out.so_far(rule).any(|f| is_enough(f) && is_cause(f.rule()) && f.at().iter().any(is_about))
+}
+
+fn is_overloaded_at_peak(w: &System<'_>, collapse: &Collapse) -> bool {
+    for limit in healthy(w).limits.iter().filter(|limit| limit.is_overload() && limit.is_needed) {
+        if collapse.parts.contains(&w.network().parts[limit.part]) && limit.harm(w, &World::default()).trace.is_proven()
+        {
+            return true;
+        }
+    }
+    false
 }
 
 /// Adds the cause to a sentence on the result, and the changes that may help.

@@ -18,6 +18,8 @@ use crate::evaluation::simulation::risk::worst_utilisation;
 use crate::evaluation::simulation::timeline::Timeline;
 use crate::model::system::resolved::Simulates;
 use crate::model::system::{FieldRef, System};
+use crate::text::number::whole_percent;
+use crate::text::phrase;
 
 /// The events of all runs of one fault.
 pub(super) const EVENTS_OF_A_FAULT: u64 = 2_000_000;
@@ -119,6 +121,8 @@ struct Run {
     experiment: Experiment,
     log: Log,
     fault: Fault,
+    /// As a multiple of the peak.
+    load: f64,
     recovers: bool,
 }
 
@@ -143,9 +147,9 @@ impl<'a> Runner<'a> {
             Ok(Ended::Complete(log)) => {
                 self.events += log.events;
                 let recovers = experiment.recovers(&log) && experiment.design.overloaded().is_none();
-                return Some(Run { experiment, log, fault, recovers });
+                return Some(Run { experiment, log, fault, load, recovers });
             }
-            Ok(Ended::Cut(log)) => self.note_failure(&Run { experiment, log, fault, recovers: false }),
+            Ok(Ended::Cut(log)) => self.note_failure(&Run { experiment, log, fault, load, recovers: false }),
             Err(_) => {}
         }
         self.events += most;
@@ -231,7 +235,12 @@ impl Run {
             other => other.stations().iter().map(|i| design.stations[*i].at()).collect_vec(),
         };
         let is_passing = found.culprit.is_passing();
-        Collapse { parts, cause: found.text, is_passing, timeline: self.timeline(), culprit: found.culprit }
+        let cause = if self.load > 1.0 {
+            phrase!("With {} more load: {}", whole_percent(self.load - 1.0), found.text)
+        } else {
+            found.text
+        };
+        Collapse { parts, cause, is_passing, timeline: self.timeline(), culprit: found.culprit }
     }
 }
 
