@@ -3,7 +3,7 @@
 use indexmap::IndexSet;
 
 use super::failures::{Assumption, Kind, Row};
-use crate::evaluation::numbers::outcome::is_promoted_by_hand;
+use crate::evaluation::numbers::outcome::{Event, Outcome, Writes, is_promoted_by_hand};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::sizing::{Subject, sizing};
 use crate::model::system::loss::zones;
@@ -103,9 +103,9 @@ pub(crate) fn assumptions(w: &System<'_>, rows: &[Row]) -> Vec<Phrase> {
         .failures()
         .any(|f| f.is_tolerated() && *f.stated().mode() == Some(FailureMode::NodeLoss) && f.stated().scope().is_none());
     for d in w.caches().filter_map(|c| w.dataset(c.id)) {
-        let copies = d.replication().n();
-        if loses_machine && copies.value == Some(1) && !copies.stated() {
-            all.push(phrase!("the cache {} has a single copy", d.id));
+        let stops = || matches!(Outcome::of(&d, &Event::Machines(1)).writes, Writes::Stop { .. } | Writes::ByHand);
+        if loses_machine && !d.replication().n().stated() && stops() {
+            all.push(phrase!("the cache {} has no replica that takes over", d.id));
         }
     }
     let rejects = |l: LimitView<'_>| {

@@ -8,7 +8,7 @@ use crate::evaluation::numbers::outcome::{
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::sizing::{Resource, Weight, sizing};
 use crate::evaluation::rules::messages::{destinations, leak};
-use crate::evaluation::rules::{AT_ODDS, BEYOND_RPO, LOST_WITH_PLACE, PromiseKind};
+use crate::evaluation::rules::{AT_ODDS, BEYOND_RPO, LOST_WITH_PLACE, PromiseKind, one_region};
 use crate::model::brief::catalogue::Ability;
 use crate::text::count;
 
@@ -23,6 +23,11 @@ pub(super) fn no_loss(judge: &mut Judge<'_>) {
             _ => continue,
         };
         let mut evidence = kept_writes(judge, &d, rpo).and(in_failures(&d, rpo));
+        if matches!(&evidence, Evidence::Shown(_, inputs) if inputs.is_proven())
+            && let Some(condition) = one_region::open_condition(&d)
+        {
+            evidence = Evidence::Gap(condition);
+        }
         if d.replication().can(Ability::Evicts) && matches!(d.stated().retention(), Some(Or::A(_))) {
             evidence = evidence
                 .and(Evidence::Gap(phrase!("{} evicts keys with a TTL when its memory is full", d.product_title())));

@@ -35,10 +35,13 @@ fn of_fault(w: &System<'_>, tried: &Tried, is_subject: bool) -> Evidence {
         Outcome::Open(fields) if is_subject => Evidence::pending(waiting_for(fields)),
         // Most clients have a timeout and retry it, so a recovery that may depend on the opposite shows nothing.
         Outcome::Open(fields) => {
-            let is_of_requests =
-                |at: &&FieldRef| w.call(at.name()).and_then(|call| call.caller()).is_some_and(|s| !s.only_consumes());
+            // A consumer takes no new message while it waits, so only its stated retries add load.
+            let adds_load = |at: &&FieldRef| {
+                w.call(at.name())
+                    .is_some_and(|call| call.retries() || call.caller().is_some_and(|s| !s.only_consumes()))
+            };
             let of_retries = fields.iter().filter(|at| matches!(at.field, "retry_on" | "timeout"));
-            Evidence::pending(waiting_for(of_retries.filter(is_of_requests)))
+            Evidence::pending(waiting_for(of_retries.filter(adds_load)))
         }
         Outcome::NotChecked(why) if is_subject => Evidence::NoMethod(why.as_str().into()),
         Outcome::Recovers(ms, thanks_to) if is_subject => {

@@ -53,7 +53,7 @@ pub(crate) use breaks::disproves;
 pub(crate) use consistency::isolation;
 pub(crate) use course::course;
 pub(crate) use deadlines::allotment;
-pub(crate) use durability::{BEYOND_RPO, LOST_WITH_PLACE, messages};
+pub(crate) use durability::{BEYOND_RPO, LOST_WITH_PLACE, messages, one_region};
 pub use experiments::{CONTRADICTED, counterexamples, injection, remedies};
 pub(crate) use fix::FixWords;
 pub use fix::{Fix, Touches};

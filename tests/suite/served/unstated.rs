@@ -111,3 +111,69 @@ fn quorums_that_the_brief_does_not_state_are_not_called_chosen() {
     assert!(document_of(&brief).contains("`ONE`, `ONE` (default)"));
     assert!(document_of(&format!("{brief}replication.w = 1\nreplication.r = 1\n")).contains("`ONE`, `ONE` (chosen)"));
 }
+
+#[test]
+fn an_rpo_in_one_of_two_regions_depends_on_where_its_service_runs() {
+    for product in ["mongodb", "etcd", "cockroachdb"] {
+        let state = |placement: &str, more: &str| {
+            let brief = format!(
+                "schema = 6
+                region = {{ eu.zones = ['a', 'b', 'c'], us.zones = ['a', 'b', 'c'] }}
+                workload.web = {{ entry_service = 'api', rate_peak = '100/s' }}
+                service.api = {{ replicas = 6{placement} }}
+                dataset.db = {{ product = '{product}', rpo = '0s', replication = {{ n = 3, placement = ['eu/*'] }} }}
+                call.db = {{ from = 'api', to = 'db' }}
+                {more}"
+            );
+            promise(&brief, "no-loss/dataset.db")
+        };
+        let (open, evidence) = state("", "");
+        assert!(open == "open" && evidence.contains("service.api.placement"), "{product}: {evidence}");
+        assert_eq!(state(", placement = ['eu/*']", "").0, "kept", "{product}");
+        assert_eq!(state(", placement = ['eu/*', 'us/*']", "").0, "broken", "{product}");
+        assert_eq!(state("", "failure.far = { mode = 'region_loss', stance = 'out_of_scope' }").0, "kept", "{product}");
+    }
+}
+
+#[test]
+fn the_recovery_after_a_failover_depends_on_the_timeout_of_a_consumer_that_retries() {
+    for (broker, attempts) in [("sqs", 2), ("pubsub", 2), ("sqs", 3)] {
+        let state = |policy: &str| {
+            let brief = format!(
+                "schema = 6
+                region.eu.zones = ['a', 'b', 'c']
+                workload.web = {{ entry_service = 'api', rate_peak = '40/s' }}
+                failure.f = {{ mode = 'node_loss', stance = 'tolerate_degraded' }}
+                service.api = {{ replicas = 6, instance_capacity = '33/s' }}
+                service.worker = {{ replicas = 6, instance_capacity = '20/s' }}
+                dataset.db = {{ product = 'rds_multi_az', replication.placement = ['eu/a', 'eu/b'], capacity = '160/s' }}
+                dataset.jobs = {{ product = '{broker}' }}
+                queue.jobs = {{ on = 'worker', kind = 'broker_queue', max_receives = 5, dlq = true }}
+                call.db = {{ from = 'api', to = 'db', timeout = '200ms', attempts = 1 }}
+                call.jobs = {{ from = 'api', to = 'jobs', timeout = '5s', attempts = 1 }}
+                call.later = {{ from = 'worker', to = 'db', {policy} }}"
+            );
+            promise(&brief, "survives/failure.f")
+        };
+        let (open, evidence) = state(&format!("attempts = {attempts}"));
+        assert!(open == "open" && evidence.contains("call.later.timeout"), "{broker}: {open}: {evidence}");
+        assert_eq!(state("attempts = 1").0, "kept", "{broker}");
+    }
+}
+
+#[test]
+fn a_cache_that_goes_with_one_machine_is_an_assumption_unless_its_replicas_are_stated() {
+    for product in ["redis", "valkey", "memcached"] {
+        let is_assumed = |replicas: &str| {
+            let store = "[dataset.db]\nproduct = 'rds_multi_az'\n";
+            let cache = format!(
+                "[cache.hot]\non = 'api'\nstore = 'db'\nhit_ratio = 0.9\n[call.hot]\nfrom = 'api'\nto = 'hot'\n\
+                [dataset.hot]\nproduct = '{product}'\n{replicas}"
+            );
+            let document = document_of(&format!("{BASE}{MACHINE}{CALL}{store}{cache}"));
+            assert!(document.contains("the cache `hot` is lost too"), "{document}");
+            document.contains("the cache `hot` has no replica that takes over")
+        };
+        assert!(is_assumed("") && !is_assumed("replication.n = 1\n"), "{product}");
+    }
+}

@@ -7,7 +7,7 @@ mod lost_messages;
 mod lost_with_place;
 pub(crate) mod messages;
 mod no_backup;
-mod one_region;
+pub(crate) mod one_region;
 mod power_failure;
 mod reappearing;
 mod shrinking_set;
