@@ -5,6 +5,7 @@ use indexmap::IndexSet;
 use super::failures::{Assumption, Kind, Row};
 use crate::evaluation::numbers::outcome::{Event, Outcome, Writes, is_promoted_by_hand};
 use crate::evaluation::numbers::prelude::*;
+use crate::evaluation::numbers::served::Lacking;
 use crate::evaluation::numbers::sizing::{Subject, sizing};
 use crate::model::system::loss::zones;
 
@@ -68,6 +69,7 @@ pub(crate) fn assumptions(w: &System<'_>, rows: &[Row]) -> Vec<Phrase> {
         all.push(phrase!("the instances of {names} spread over the zones of the first region"));
     }
     all.extend(of_rows(rows, &[unplaced, spread].concat()));
+    all.extend(overloaded_providers(w, rows).into_iter().map(|id| phrase!("{id} rejects its excess load at once")));
     all.extend(w.datasets().filter_map(|d| leader_zone(&d)).take(NAMED));
     let unshared = w.caches().filter(|cache| has_load && cache.lacks_shares());
     all.extend(
@@ -144,6 +146,20 @@ fn unplaced_services(w: &System<'_>) -> Vec<Id> {
         let placement = s.placement();
         if s.needs_capacity() && placement.value.is_some() && !placement.stated() {
             all.push(*s.id);
+        }
+    }
+    all
+}
+
+/// The providers whose stated capacity some row exceeds. Unlike a quota, it does not say what becomes of the excess.
+fn overloaded_providers(w: &System<'_>, rows: &[Row]) -> IndexSet<Id> {
+    let mut all = IndexSet::new();
+    for culprit in rows.iter().filter_map(|row| row.culprit).filter(|culprit| culprit.lacks == Lacking::Throughput) {
+        if let Some(s) = w.service(culprit.part.name()).filter(|s| s.at == culprit.part && s.is_external())
+            && let Some(capacity) = s.stated().capacity()
+            && s.rate_limit() == Some(capacity.get())
+        {
+            all.insert(*s.id);
         }
     }
     all

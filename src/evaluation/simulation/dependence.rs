@@ -9,8 +9,9 @@ use super::fault::Fault;
 use super::measured::recovery_ms;
 use super::options::{Control, Error, Options};
 use crate::collect::CollectVec;
+use crate::model::brief::units::show_ms;
 use crate::model::system::{FieldRef, System};
-use crate::text::number::{about, amount, roughly, whole_percent};
+use crate::text::number::{about, amount, rounded, whole_percent};
 use crate::text::some_of;
 
 /// In the order in which they are suspected.
@@ -122,8 +123,8 @@ impl Question<'_> {
             K::ServiceTime => {
                 let side = if is_reversed { "at least" } else { "at most" };
                 (
-                    format!("{name} takes {side} {} for a request", roughly(limit)),
-                    format!("a service time of {}", roughly(used)),
+                    format!("{name} takes {side} {} for a request", show_ms(rounded(limit, 2))),
+                    format!("a service time of {}", show_ms(rounded(used, 2))),
                 )
             }
             K::RetryOn => {

@@ -6,7 +6,7 @@ use super::build::Design;
 use super::fault::{Fault, Kind, Target, failover_ms};
 use super::options::Error;
 use crate::evaluation::numbers::outcome::Event;
-use crate::evaluation::numbers::served::{self, World};
+use crate::evaluation::numbers::served::{self, State, World};
 use crate::model::brief::{FailureMode, Id, Span};
 use crate::model::system::loss::{Part, RemainingReplicas};
 use crate::model::system::{FieldRef, System};
@@ -42,8 +42,7 @@ pub(super) fn disturbances(w: &System<'_>, design: &Design, fault: &Fault) -> Re
             let detect = s.as_ref().and_then(|s| *w.failure_of(&modes, &s.at)?.stated().detect());
             out.lose(on, (x.round() / s.and_then(|s| s.replicas().value).unwrap_or(1) as f64).min(1.0), detect);
         }
-        Kind::Zone => out.lose_place(w, Part::Zone(on.to_owned())),
-        Kind::Region => out.lose_place(w, Part::Region(on.into())),
+        Kind::Zone | Kind::Region => out.lose_place(w, place_of(fault)),
         Kind::Leader => out.stall_users(w, on, fault.length_ms),
     }
     if !out.all.is_empty() {
@@ -68,6 +67,55 @@ pub(super) fn disturbances(w: &System<'_>, design: &Design, fault: &Fault) -> Re
     Err(Error::input(message, hint))
 }
 
+/// The zone or the region that a fault of one of these kinds takes.
+fn place_of(fault: &Fault) -> Part {
+    let name = fault.part().0;
+    if fault.kind == Kind::Zone { Part::Zone(name.to_owned()) } else { Part::Region(name.into()) }
+}
+
+/// A dataset that begins no work after the loss of a place.
+pub(super) struct StalledStore {
+    pub id: Id,
+    /// None if it waits for that place to return.
+    pub failover_ms: Option<f64>,
+    /// Whether the brief says where it runs.
+    pub is_placed: bool,
+}
+
+fn stalled_stores(w: &System<'_>, lost: &[Part], state: &State) -> Vec<StalledStore> {
+    let mut all = Vec::new();
+    for d in w.datasets() {
+        let (id, is_placed) = (*d.id, d.replication().placement().stated());
+        let left = RemainingReplicas::after(&d, lost);
+        if is_stopped(w, state, &d.at) && !d.is_cache() || left.as_ref().is_some_and(|left| left.stopped(&d).is_some())
+        {
+            all.push(StalledStore { id, failover_ms: None, is_placed });
+            continue;
+        }
+        let has_leader = d.replication().scheme().value.is_some_and(crate::model::brief::Scheme::has_leader);
+        let fails_over = has_leader || d.is_opaque() && failover_ms(w, d.id).is_some();
+        if fails_over && left.is_some_and(|left| left.is_leader_lost()) {
+            all.push(StalledStore { id, failover_ms: failover_ms(w, d.id), is_placed });
+        }
+    }
+    all
+}
+
+fn is_stopped(w: &System<'_>, state: &State, at: &FieldRef) -> bool {
+    w.network().part(at).is_some_and(|part| state.conditions[part].stop.is_some())
+}
+
+/// The stores that a lost zone or region stalls, among those that receive requests.
+pub(super) fn stalled_by(w: &System<'_>, design: &Design, fault: &Fault) -> Vec<StalledStore> {
+    if !matches!(fault.kind, Kind::Zone | Kind::Region) {
+        return Vec::new();
+    }
+    let lost = [place_of(fault)];
+    let mut all = stalled_stores(w, &lost, &served::state(w, &World::after(Event::Places(lost.to_vec()))));
+    all.retain(|store| !design.stations_of_dataset(w, &store.id).is_empty());
+    all
+}
+
 struct Effects<'a> {
     design: &'a Design,
     fault: &'a Fault,
@@ -78,6 +126,13 @@ impl Effects<'_> {
     /// Adds an effect between two times from the start of the fault, ms.
     fn add(&mut self, effect: Effect, from: f64, until: f64) {
         let start = self.fault.from_ms;
+        let effect = match effect {
+            // With its short queue, a store that hangs would reject at once.
+            Effect::Station(station, Harm::Capacity(left)) if left <= 0.0 && self.design.throttles(station) => {
+                Effect::Station(station, Harm::Silent(1.0))
+            }
+            other => other,
+        };
         self.all.push(Disturbance { from: time(start + from), until: time(start + until), effect });
     }
 
@@ -162,29 +217,19 @@ impl Effects<'_> {
             }
         }
         let state = served::state(w, &World::after(Event::Places(lost.to_vec())));
-        let is_stopped = |at: &FieldRef| w.network().part(at).is_some_and(|part| state.conditions[part].stop.is_some());
         for (cache, id) in self.design.caches.iter().enumerate() {
-            if is_stopped(&FieldRef::entity("cache", id)) {
+            if is_stopped(w, &state, &FieldRef::entity("cache", id)) {
                 self.add(Effect::Cold(cache, 1.0), 0.0, 0.0);
             }
         }
-        for q in w.queues().filter(|q| is_stopped(&q.at)) {
+        for q in w.queues().filter(|q| is_stopped(w, &state, &q.at)) {
             for station in self.design.stations_named(q.id) {
                 self.add(Effect::Station(station, Harm::Closed), 0.0, length);
                 self.add(Effect::Station(station, Harm::Capacity(0.0)), 0.0, length);
             }
         }
-        for d in w.datasets() {
-            let left = RemainingReplicas::after(&d, &lost);
-            if is_stopped(&d.at) && !d.is_cache() || left.as_ref().is_some_and(|left| left.stopped(&d).is_some()) {
-                self.stall_users(w, d.id, length);
-                continue;
-            }
-            let has_leader = d.replication().scheme().value.is_some_and(crate::model::brief::Scheme::has_leader);
-            let fails_over = has_leader || d.is_opaque() && failover_ms(w, d.id).is_some();
-            if fails_over && left.is_some_and(|left| left.is_leader_lost()) {
-                self.stall_users(w, d.id, failover_ms(w, d.id).map_or(length, |ms| ms.min(length)));
-            }
+        for store in stalled_stores(w, &lost, &state) {
+            self.stall_users(w, &store.id, store.failover_ms.map_or(length, |ms| ms.min(length)));
         }
     }
 

@@ -6,6 +6,7 @@ use super::backlog::Backlog;
 use super::build::{Assumed, Design, StationPart, UnstatedKind, bottlenecks, defaults, not_modelled};
 use super::cause::{Culprit, cause};
 use super::dependence::{Dependence, Question};
+use super::effects::{StalledStore, stalled_by};
 use super::experiment::{Experiment, Size, struck};
 use super::fault::{Fault, Kind, Target};
 use super::measured::{Measured, WORKING, recovery_ms};
@@ -263,7 +264,7 @@ pub fn simulate(w: &System<'_>, fault: &Fault, options: &Options, control: &Cont
     if let Some(backlog) = Backlog::longest(&experiment, middle) {
         scenario.add_backlog(backlog, backlog.whole_burst(w, fault).filter(|_| options.load.is_none()));
     }
-    scenario.put_into_words(design, options.load.is_some());
+    scenario.put_into_words(design, options.load.is_some(), &stalled_by(w, design, fault));
     Ok(scenario)
 }
 
@@ -334,10 +335,10 @@ impl Scenario {
         }
     }
 
-    fn put_into_words(&mut self, design: &Design, is_load_given: bool) {
+    fn put_into_words(&mut self, design: &Design, is_load_given: bool, stalled: &[StalledStore]) {
         let is_default = !is_load_given && self.defaults.iter().any(|default| default.contains(".rate_peak"));
         let load = format!("{}{}", if is_default { "~" } else { "" }, amount(self.load));
-        let (fault, outcome) = (self.fault.title(), &self.outcome);
+        let (fault, outcome) = (self.fault.title() + &assumed_places(stalled), &self.outcome);
         let harm = if self.waiting_share() >= 0.05 { "fail or wait" } else { "fail" };
         let tally = format!("{} of {}", self.recovered(), count(self.runs.len(), "run"));
         let (unserved, failed) = (self.unserved(), self.failed_in_fault());
@@ -358,13 +359,42 @@ impl Scenario {
             self.outcome = format!("{} {harm} meanwhile", whole_percent(share));
         } else if self.verdict == Verdict::Recovers && failed >= 0.01 {
             let is_over = self.late(&self.timeline.good) >= 0.99 * self.late(&self.timeline.requests);
-            let when =
-                if self.is_loss() && is_over { ", before the loss is detected and others take over" } else { "" };
+            let is_detected = self.is_loss() && is_over && stalled.is_empty();
+            let when = if is_detected { ", before the loss is detected and others take over" } else { "" };
             let during = format!("During the fault, {} of the requests fail{when}.", whole_percent(failed));
             self.cause = if self.cause.is_empty() { during } else { format!("{during} {}", self.cause) };
         }
+        if self.verdict == Verdict::Recovers && failed >= 0.01 && !stalled.is_empty() {
+            format!("{} {}", stalls(stalled), self.cause).trim().clone_into(&mut self.cause);
+        }
         self.notes = notes(self, design);
     }
+}
+
+/// " (if orders has its leader there)" for the stores whose place is not stated, or nothing.
+fn assumed_places(stalled: &[StalledStore]) -> String {
+    let unplaced = stalled.iter().filter(|store| !store.is_placed).collect_vec();
+    if unplaced.is_empty() {
+        return String::new();
+    }
+    let verb = if unplaced.iter().all(|store| store.failover_ms.is_some()) {
+        agree(unplaced.len(), "has its leader", "have their leaders")
+    } else {
+        agree(unplaced.len(), "runs", "run")
+    };
+    format!(" (if {} {verb} there)", some_of(unplaced.iter().map(|store| store.id), 3))
+}
+
+/// "The loss stops orders for a failover of about 30s."
+fn stalls(stalled: &[StalledStore]) -> String {
+    let mut clauses = Vec::new();
+    for store in stalled {
+        clauses.push(match store.failover_ms {
+            Some(ms) => format!("{} for a failover of about {}", store.id, roughly(ms)),
+            None => format!("{} for as long as it lasts", store.id),
+        });
+    }
+    format!("The loss stops {}.", some_of(&clauses, 3))
 }
 
 fn notes(s: &Scenario, design: &Design) -> Vec<String> {
@@ -378,6 +408,13 @@ fn notes(s: &Scenario, design: &Design) -> Vec<String> {
         design.unstated.iter().filter(|one| UnstatedKind::CHOICES.contains(&one.kind)).map(|one| one.at).collect_vec();
     if !choices.is_empty() && s.has_limit() {
         notes.push(format!("The highest load and any fixes assume the worst case for {}.", some_of(&choices, 2)));
+    }
+    let is_unguarded = |i: &&usize| design.stations[**i].is_external && design.model.stations[**i].gates.is_empty();
+    if let Some(provider) = s.culprit.stations().iter().find(is_unguarded) {
+        let name = design.stations[*provider].name();
+        notes.push(format!(
+            "The requests above the capacity of {name} wait there. If it rejects them, state its quota."
+        ));
     }
     if s.scale > 1.0 {
         notes.push(format!(

@@ -163,6 +163,11 @@ impl ServiceView<'_> {
         self.at.kind != "service"
     }
 
+    /// Whether it is a dataset that rejects the requests above its capacity.
+    pub(crate) fn throttles(&self) -> bool {
+        self.at.kind == "dataset" && self.system().dataset(self.id).is_some_and(|d| d.throttles())
+    }
+
     /// Whether it makes a call that names a dataset.
     pub(crate) fn calls_dataset(&self, dataset: Id) -> bool {
         let at = FieldRef::entity("dataset", &dataset);

@@ -57,6 +57,12 @@ impl DatasetView<'_> {
             || r.can(Ability::NoInstances) && r.raw.scheme.is_some_and(Scheme::is_consensus) && r.raw.voters.is_none()
     }
 
+    /// Whether its provider rejects the requests above its capacity, as DynamoDB does. On the instances of a hosted
+    /// database, requests queue as elsewhere.
+    pub(crate) fn throttles(&self) -> bool {
+        self.is_opaque() && (self.stated().product().is_none() || self.replication().can(Ability::NoInstances))
+    }
+
     /// Whether its data spreads over any number of nodes. In other stores, each replica of a shard has its own node.
     pub(crate) fn is_cluster(&self) -> bool {
         use Kind::{Cache, DistributedSql, KeyValue, Log, Objects, Other, Search, WideColumn};

@@ -8,6 +8,7 @@ mod limits;
 mod mechanisms;
 mod outages;
 mod properties;
+mod providers;
 mod search;
 mod theory;
 mod threads;

@@ -99,3 +99,46 @@ fn the_highest_load_and_the_fixes_hold_if_timeouts_turn_out_to_be_retried() {
         }
     }
 }
+
+#[test]
+fn a_lost_zone_names_the_store_that_it_stops_and_the_place_that_it_assumes() {
+    for product in ["aurora", "rds_multi_az", "cloud_sql"] {
+        let run = |placement: &str| {
+            let text = format!(
+                "schema = 6
+                region.eu.zones = ['a', 'b', 'c']
+                workload.pages = {{ entry_service = 'web', rate_peak = '50/s' }}
+                service.web = {{ replicas = 3, placement = ['eu/*'], instance_capacity = '300/s' }}
+                dataset.db = {{ product = '{product}', capacity = '900/s'{placement} }}
+                call.db = {{ from = 'web', to = 'db', timeout = '300ms', attempts = 1 }}"
+            );
+            quick(&dsbench::brief::read(&text).unwrap(), "zone:eu/a")
+        };
+        let (unplaced, placed) = (run(""), run(", replication.placement = ['eu/a', 'eu/b']"));
+        assert!(unplaced.headline.contains(" there) at 50 requests/s"), "{product}: {}", unplaced.headline);
+        assert!(!placed.headline.contains("(if"), "{product}: {}", placed.headline);
+        assert!(placed.cause.contains("The loss stops db for a failover of about"), "{product}: {}", placed.cause);
+        let elsewhere = run(", replication.placement = ['eu/b', 'eu/c']");
+        assert!(!elsewhere.cause.contains("stops db"), "{product}: {}", elsewhere.cause);
+    }
+}
+
+#[test]
+fn the_service_time_that_decides_is_given_below_a_second() {
+    for (timeout, threads) in [("2s", 5), ("1s", 2), ("3s", 6)] {
+        let text = format!(
+            "schema = 6
+            workload.pages = {{ entry_service = 'web', rate_peak = '100/s' }}
+            service.web = {{ replicas = 4, instance_capacity = '300/s', service_time.mean = '2ms' }}
+            limit.t = {{ service = 'web', kind = 'threads', scope = 'instance', limit = {threads} }}
+            dataset.db = {{ product = 'dynamodb', capacity = '800/s' }}
+            call.db = {{ from = 'web', to = 'db', timeout = '{timeout}', per_request = 0.4, attempts = 1 }}"
+        );
+        let run = quick(&dsbench::brief::read(&text).unwrap(), "capacity:db");
+        let ms = |text: &str, before: &str| -> f64 {
+            let number = text.split_once(before).and_then(|(_, rest)| rest.split_once("ms")).map(|(ms, _)| ms.parse());
+            number.unwrap_or_else(|| panic!("no time in {text}")).unwrap()
+        };
+        assert!(ms(&run.outcome, "takes at most ") < ms(&run.cause, "a service time of "), "{}", run.outcome);
+    }
+}

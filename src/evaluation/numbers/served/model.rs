@@ -321,10 +321,7 @@ fn part(w: &System<'_>, at: &FieldRef) -> Part {
         "dataset" => w.dataset(id).map(|d| {
             let own =
                 w.nodes().skip(w.stated().service().len()).find(|node| node.at == *at).map(|node| of_service(&node));
-            // A service such as DynamoDB throttles. On the instances of a hosted database, requests queue as elsewhere.
-            let throttles = d.is_opaque()
-                && (d.stated().product().is_none() || d.replication().can(catalogue::Ability::NoInstances));
-            let room = if throttles { Room { ms: 0.0, ..Room::default() } } else { Room::default() };
+            let room = if d.throttles() { Room { ms: 0.0, ..Room::default() } } else { Room::default() };
             let unmixed = d.workloads().find(|x| x.stated().mix().is_none()).filter(|_| super::needs_mix(w, at));
             let unstated_mix = unmixed.map(|x| x.at.field("mix"));
             Part {

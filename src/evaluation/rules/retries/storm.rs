@@ -107,7 +107,7 @@ impl<'a> Simulated<'a> {
     }
 }
 
-/// Whether a short queue, shedding, cancellation or a breaker is stated for a service.
+/// Whether a short queue, shedding, cancellation or a breaker is stated for a service, or it is a store that throttles.
 pub(in crate::evaluation::rules) fn is_protected(w: &System<'_>, s: &ServiceView<'_>) -> bool {
     let guards = |c: CallView<'_>| {
         *c.stated().cancel_propagation() == Some(true)
@@ -124,5 +124,5 @@ pub(in crate::evaluation::rules) fn is_protected(w: &System<'_>, s: &ServiceView
         }
         _ => false,
     };
-    w.queues_on(s.id).any(is_short) || w.shed_on(s.id).is_some() || w.calls_to(s.id).any(guards)
+    s.throttles() || w.queues_on(s.id).any(is_short) || w.shed_on(s.id).is_some() || w.calls_to(s.id).any(guards)
 }

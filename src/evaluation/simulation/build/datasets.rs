@@ -133,7 +133,8 @@ impl Design {
                 let shares: Vec<f64> = users.iter().map(|user| user.as_ref().map_or(0.0, share)).collect_vec();
                 self.add_plain_calls(&holders, self.stations.len(), &shares);
                 self.model.stations.push(station);
-                self.stations.push(StationPart { dataset: Some((*d.id, operations)), ..StationPart::default() });
+                let (dataset, throttles) = (Some((*d.id, operations)), d.throttles());
+                self.stations.push(StationPart { dataset, throttles, ..StationPart::default() });
             }
         }
     }

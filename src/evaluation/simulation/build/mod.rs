@@ -43,6 +43,8 @@ pub(super) struct StationPart {
     pub is_external: bool,
     /// Whether it is a broker that is slower than the peak but faster than the stated average, so that a backlog is intended.
     pub levels_peaks: bool,
+    /// Whether it is a store that rejects the requests above its capacity, and keeps no backlog.
+    pub throttles: bool,
     /// The stated values; None for a part that does no work.
     size: Option<Size>,
     /// Whether shedding or an adaptive limiter keeps its queues short.
@@ -184,6 +186,11 @@ impl Design {
         // A limiter may fill the capacity exactly.
         let is_full = |i: &usize| is_open && !self.stations[*i].levels_peaks && self.utilisation(*i) > 1.0 + 1e-4;
         self.reached().filter(is_full).max_by(|a, b| self.utilisation(*a).total_cmp(&self.utilisation(*b)))
+    }
+
+    /// Whether a station is a store with a capacity, above which it rejects requests.
+    pub fn throttles(&self, station: usize) -> bool {
+        self.stations[station].throttles && self.model.stations[station].capacity().is_some()
     }
 
     /// The stations that receive requests.

@@ -164,10 +164,8 @@ fn of_service(s: &ServiceView<'_>, assumed: Option<Size>) -> (Station, StationPa
     let has_size = !is_client && (!s.is_store() || capacity.is_some());
     let (service, queue, size) = (Some(*s.id), queue.map(|q| *q.id), has_size.then_some(stated));
     let store = s.is_store().then_some(s.at);
-    (
-        station,
-        StationPart { service, store, queue, is_external: s.is_external(), size, sheds, ..StationPart::default() },
-    )
+    let (is_external, throttles) = (s.is_external(), s.throttles());
+    (station, StationPart { service, store, queue, is_external, throttles, size, sheds, ..StationPart::default() })
 }
 
 fn of_broker(q: &QueueView<'_>, consumer: Option<&ServiceView<'_>>, assumed: Option<Size>) -> (Station, StationPart) {
@@ -253,10 +251,11 @@ impl Design {
         }
     }
 
-    /// Shedding and adaptive limiters are taken to work as intended: they reject before waiting requests time out.
+    /// Shedding, adaptive limiters and throttling are taken to work as intended: they reject before waiting requests
+    /// time out.
     pub(super) fn keep_queues_short(&mut self) {
-        for (i, station) in self.model.stations.iter_mut().enumerate().filter(|(i, _)| self.stations[*i].sheds) {
-            let Some(capacity) = station.capacity() else { continue };
+        for (i, (station, part)) in self.model.stations.iter_mut().zip(&self.stations).enumerate() {
+            let Some(capacity) = station.capacity().filter(|_| part.sheds || part.throttles) else { continue };
             let in_time = capacity / f64::from(station.replicas) * self.flow.patience[i] as f64 / SECOND as f64 / 2.0;
             station.shed_from = station.servers.saturating_mul(2).max(20).min(in_time as u32).max(1);
         }
