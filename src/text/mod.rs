@@ -8,7 +8,9 @@ mod phrase;
 use std::fmt::Display;
 
 pub(crate) use dsbench_core::text::number;
-pub(crate) use phrase::{Authored, Detail, Joined, Mark, Named, Path, Phrase, Placeholder, phrase, write_marked};
+pub(crate) use phrase::{
+    Authored, Detail, Joined, Mark, Named, NamedIn, Path, Phrase, Placeholder, phrase, write_marked,
+};
 
 /// The plural of a noun, or of the last word of a phrase: "calls", "retries", "fixes".
 pub(crate) fn plural(noun: &str) -> String {

@@ -14,8 +14,10 @@ pub(crate) use phrase;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Mark {
-    /// The name of a part, a call, a place or another entity.
+    /// The name of a part, a place or another entity.
     Name,
+    /// The name of a call, which is often that of its callee too.
+    Call,
     /// The path of an entity or a field: `call.api-db.timeout`.
     Path,
     /// A clause that a short table leaves out, such as the bounds of a model check.
@@ -72,7 +74,17 @@ impl<T: Display> Display for Named<T> {
     }
 }
 
-/// The same for the path of an entity or a field.
+/// The name of an entity of some table. Only that tells a call from a part with the same name.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub(crate) struct NamedIn<'a, T>(pub &'a str, pub T);
+
+impl<T: Display> Display for NamedIn<'_, T> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write_marked(if self.0 == "call" { Mark::Call } else { Mark::Name }, || self.1.fmt(f))
+    }
+}
+
+/// The path of an entity or a field, held as plain text.
 pub(crate) struct Path<T>(pub T);
 
 impl<T: Display> Display for Path<T> {

@@ -10,7 +10,7 @@ use crate::model::brief::escape::{code, markdown};
 use crate::model::brief::field_names::fields_in_words;
 use crate::model::system::System;
 use crate::text::number::thousands;
-use crate::text::{Mark, Phrase, phrase};
+use crate::text::{Mark, NamedIn, Phrase, phrase};
 
 pub(crate) fn typeset(w: &System<'_>, phrase: impl Display) -> String {
     let phrase = Phrase::of(phrase);
@@ -132,27 +132,21 @@ fn words(w: &System<'_>, phrase: &Phrase) -> String {
     let mut follows_name = false;
     for (text, mark) in phrase.pieces() {
         out += &match mark {
-            Some(Mark::Name) => name(w, text),
+            Some(Mark::Name) => code(text),
+            Some(Mark::Call) => call(w, text),
             Some(Mark::Path) => path(w, text),
             None if follows_name && matches!(text, " > " | " -> ") => " → ".to_owned(),
             Some(Mark::Placeholder | Mark::Authored) => escaped(text),
             Some(Mark::Detail) | None => escaped(&spaced(text)),
         };
-        follows_name = mark == Some(Mark::Name);
+        follows_name = matches!(mark, Some(Mark::Name | Mark::Call));
     }
     out
 }
 
-/// A name as code, and a call by its ends.
-fn name(w: &System<'_>, name: &str) -> String {
-    // The file also has the parts that a change removes.
-    let brief = w.written().as_filed();
-    let is_part = brief.service.contains_key(name)
-        || brief.dataset.contains_key(name)
-        || brief.queue.contains_key(name)
-        || brief.cache.contains_key(name);
-    if !is_part
-        && let Some(call) = w.call(name)
+/// A call by its ends. One that a change removes has only its name.
+fn call(w: &System<'_>, name: &str) -> String {
+    if let Some(call) = w.call(name)
         && let Some(from) = call.caller()
         && let Some(to) = call.broker().map(|queue| *queue.id).or(call.callee().map(|callee| *callee.id))
     {
@@ -164,7 +158,7 @@ fn name(w: &System<'_>, name: &str) -> String {
 /// An entity by its name, and a field in words.
 fn path(w: &System<'_>, path: &str) -> String {
     match path.split_once('.') {
-        Some((_, id)) if w.written().has(path) && !id.contains('.') => name(w, id),
+        Some((table, id)) if w.written().has(path) && !id.contains('.') => words(w, &Phrase::of(NamedIn(table, id))),
         _ => words(w, &fields_in_words([path])),
     }
 }

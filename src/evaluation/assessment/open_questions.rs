@@ -150,10 +150,10 @@ fn repeated_write(w: &System<'_>, risks: &[Risk]) -> Option<Phrase> {
     if let Some(row) = rows.iter().find(|row| row.repeat == Repeat::Unsafe) {
         return Some(phrase!(
             "Does {} retry after a timeout? It is not safe to repeat, so each retry could take effect again",
-            row.at.name()
+            row.at.named()
         ));
     }
-    let names = Phrase::listed(rows.iter().map(|row| row.at.name()), 3);
+    let names = Phrase::listed(rows.iter().map(|row| row.at.named()), 3);
     (!rows.is_empty()).then(|| {
         phrase!(
             "Are the calls over {names} safe to repeat? If they write, each retry after a timeout can take effect again"

@@ -112,6 +112,10 @@ impl Risk {
             } else {
                 finding.message()
             };
+            // Two rules can report one record, such as the threads that a hang takes.
+            if has_numbers && finding.is_stated_by(self.lead()) {
+                continue;
+            }
             all.entry(headline).or_insert(text);
         }
         all.into_values().collect()

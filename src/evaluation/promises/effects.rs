@@ -20,7 +20,7 @@ pub(super) fn once(judge: &mut Judge<'_>) {
         Some((from, to)) => {
             (c.at, phrase!("a repeated call from {} to {}", from.id, c.broker().map_or(to.id, |q| q.id)), None)
         }
-        None => (c.at, phrase!("a repeated call {}", c.id), None),
+        None => (c.at, phrase!("a repeated call {}", c.at.named()), None),
     });
     let queues = w
         .queues()
@@ -89,7 +89,7 @@ fn deduplicated(judge: &Judge<'_>, at: &FieldRef) -> Option<Evidence> {
 fn at_provider(judge: &Judge<'_>, c: &CallView<'_>) -> Evidence {
     match c.stated().idempotency().as_ref().and_then(|i| i.mode) {
         None => Evidence::needs(c.at.field("idempotency")),
-        Some(IdempotencyMode::None) => Evidence::NoMethod(phrase!("a redelivery repeats the call {}", c.id)),
+        Some(IdempotencyMode::None) => Evidence::NoMethod(phrase!("a redelivery repeats the call {}", c.at.named())),
         Some(_) => match judge.searched(&c.at, |_| true) {
             Some(Evidence::Shown(_, inputs)) => Evidence::pending(inputs),
             other => other.unwrap_or_else(|| Evidence::pending(Provenance::new())),

@@ -69,8 +69,9 @@ fn evidence(failure: &FailureView<'_>, mode: FailureMode) -> Evidence {
             let is_seen = *failure.stated().stance() == Some(Stance::TolerateTransparent)
                 && !(call.retries() && call.repeats_requests())
                 && call.client_avail_dependency().value != Some(CallClientAvailDependency::Soft);
-            is_seen
-                .then(|| Evidence::Gap(phrase!("{} is not retried after a timeout, so users see each loss", call.id)))
+            is_seen.then(|| {
+                Evidence::Gap(phrase!("{} is not retried after a timeout, so users see each loss", call.at.named()))
+            })
         }),
         M::PartitionPartial => stable_leaders(failure),
         _ => counted(failure),

@@ -184,6 +184,11 @@ impl Finding {
         Message { subject: Phrase::new(), ..self.parts_of_message() }.in_full()
     }
 
+    /// Whether the message of another finding begins with all that it states.
+    pub(crate) fn is_stated_by(&self, other: &Self) -> bool {
+        other.parts_of_message().statement.starts_with(self.parts_of_message().statement.as_str())
+    }
+
     /// Its message with the names marked.
     pub(crate) fn message(&self) -> Phrase {
         self.parts_of_message().in_full()

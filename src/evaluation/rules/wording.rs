@@ -18,7 +18,7 @@ pub(crate) fn name_of(at: &FieldRef) -> Option<Phrase> {
     let id = at.id?;
     match at.sub {
         Some(operation) => Some(Phrase::of(Named(format!("{id}.{operation}")))),
-        None => Some(Phrase::of(id)),
+        None => Some(Phrase::of(at.named())),
     }
 }
 

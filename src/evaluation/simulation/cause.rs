@@ -1,6 +1,6 @@
 //! The reason why a run does not recover, or recovers slowly, read from its counts.
 
-use crate::text::{Phrase, phrase};
+use crate::text::{NamedIn, Phrase, phrase};
 use std::ops::Range;
 
 use dsbench_simulation::model::{Budget, Effect, Harm, NEVER, Plan, Probe, SECOND, Time, UNLIMITED};
@@ -56,6 +56,10 @@ struct Window<'a> {
     design: &'a Design,
     log: &'a Log,
     seconds: Range<usize>,
+}
+
+fn named(call: Id) -> NamedIn<'static, Id> {
+    NamedIn("call", call)
 }
 
 fn shown(time: Time) -> String {
@@ -183,7 +187,8 @@ impl Window<'_> {
         let (places, done) = (about(places), about(self.at(model.to, |c| c.attempts)));
         let wanted = about(self.on(call, |c| c.first + c.rejected));
         let text = phrase!(
-            "The pools of {id} allow {places} calls at once. That is enough for {done}/s, and {wanted}/s arrive."
+            "The pools of {} allow {places} calls at once. That is enough for {done}/s, and {wanted}/s arrive.",
+            named(id)
         );
         Some(Cause { culprit: Culprit::Pool(id), text })
     }
@@ -193,7 +198,10 @@ impl Window<'_> {
         let (call, share) =
             self.call_with_most(|c| c.pooled).filter(|(call, share)| *share > 0.9 && has_lost(*call))?;
         let (id, share) = (self.design.calls[call], whole_percent(share));
-        let text = phrase!("The pools of {id} that are left are full: {share} of the attempts wait for a connection.");
+        let text = phrase!(
+            "The pools of {} that are left are full: {share} of the attempts wait for a connection.",
+            named(id)
+        );
         Some(Cause { culprit: Culprit::Pool(id), text })
     }
 
@@ -311,7 +319,8 @@ impl Window<'_> {
             if let Some(Budget::Ratio { min_per_s, .. }) = model.guards.budget
                 && min_per_s * f64::from(model.clients) * design.scale > 0.1 * normal
             {
-                let (id, free) = (design.calls[call], amount(min_per_s * f64::from(model.clients) * design.scale));
+                let (id, free) =
+                    (named(design.calls[call]), amount(min_per_s * f64::from(model.clients) * design.scale));
                 text +=
                     &phrase!(" The retry budget of {id} always allows {free}/s: its min_rate counts for each client.");
             }
@@ -327,11 +336,15 @@ impl Window<'_> {
         Some(match (guards.breaker, guards.ejection) {
             (Some(breaker), _) => Cause {
                 culprit: Culprit::Breaker(id),
-                text: phrase!("The breaker of {id} opens and then stops the calls for {}.", shown(breaker.open)),
+                text: phrase!(
+                    "The breaker of {} opens and then stops the calls for {}.",
+                    named(id),
+                    shown(breaker.open)
+                ),
             },
             (None, ejection) => Cause {
                 culprit: Culprit::None,
-                text: phrase!("{id} ejects all its hosts, each for {}.", shown(ejection?.length)),
+                text: phrase!("{} ejects all its hosts, each for {}.", named(id), shown(ejection?.length)),
             },
         })
     }
@@ -345,7 +358,7 @@ impl Window<'_> {
         } else {
             let (call, share) = self.call_with_most(|c| c.rejected)?;
             let (id, has_pool) = (design.calls[call], design.model.calls[call].guards.pool.is_some());
-            (Phrase::of(id), share, if has_pool { Culprit::Pool(id) } else { Culprit::None })
+            (Phrase::of(named(id)), share, if has_pool { Culprit::Pool(id) } else { Culprit::None })
         };
         Some(Cause { culprit, text: phrase!("A limit of {name} rejects {} of the attempts.", whole_percent(share)) })
     }
@@ -357,7 +370,8 @@ impl Window<'_> {
         };
         let (id, model) = (self.design.calls[call], &self.design.model.calls[call]);
         let limit = shown(self.design.flow.patience[model.to]);
-        let mut text = phrase!("{} of the attempts of {id} get no answer within {limit}.", whole_percent(share));
+        let mut text =
+            phrase!("{} of the attempts of {} get no answer within {limit}.", whole_percent(share), named(id));
         let trip = model.network.iter().map(|route| route.median).max();
         if let Some(trip) = trip.filter(|trip| *trip > self.design.flow.patience[model.to] / 4) {
             text += &phrase!(" The round trip alone takes {}.", shown(trip));

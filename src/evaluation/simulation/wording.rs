@@ -3,7 +3,7 @@
 use super::fixes::line;
 use crate::model::brief::{Edit, Value, entry};
 use crate::model::system::System;
-use crate::text::{Named, Phrase, count, phrase};
+use crate::text::{Named, NamedIn, Phrase, count, phrase};
 
 /// One edit; None for a field that no change of a simulation sets.
 fn one(w: &System<'_>, edit: &Edit) -> Option<Phrase> {
@@ -20,7 +20,7 @@ fn one(w: &System<'_>, edit: &Edit) -> Option<Phrase> {
     };
     let x = value.as_str().map_or_else(|| entry::shown(value), str::to_owned);
     let host = Named(w.queue(id).and_then(|q| q.consumer()).map_or(id, |s| s.id.text()));
-    let id = Named(id);
+    let id = NamedIn(table, id);
     let each =
         || if w.service(host.0).is_some_and(|s| s.replicas().value > Some(1)) { "each instance of " } else { "" };
     Some(match (table, field) {

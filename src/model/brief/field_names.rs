@@ -5,7 +5,7 @@ use indexmap::{IndexMap, IndexSet};
 use super::record::in_prose;
 use super::{Edit, Value};
 use crate::collect::CollectVec;
-use crate::text::{Named, Phrase, join, phrase};
+use crate::text::{NamedIn, Phrase, join, phrase};
 
 /// The name of a field whose own words do not read as prose.
 fn usual_name(field: &str) -> Option<&'static str> {
@@ -88,20 +88,17 @@ pub(crate) fn field_in_words(path: &str) -> String {
 pub(crate) fn fields_in_words(paths: impl IntoIterator<Item = impl ToString>) -> Phrase {
     const NAMED: usize = 2;
     let paths: Vec<String> = paths.into_iter().map(|path| path.to_string()).collect_vec();
-    let mut all: IndexMap<String, IndexSet<&str>> = IndexMap::new();
+    let mut all: IndexMap<String, IndexSet<NamedIn<'_, &str>>> = IndexMap::new();
     for path in &paths {
         let (id, name) = split(path);
-        all.entry(name).or_default().extend(id);
+        let table = path.split('.').next().unwrap_or_default();
+        all.entry(name).or_default().extend(id.map(|id| NamedIn(table, id)));
     }
     let shares_entities = all.len() == 2 && all[0] == all[1];
     let mut named = Vec::new();
     for (place, (name, ids)) in all.iter().take(NAMED).enumerate() {
         let is_bare = ids.is_empty() || shares_entities && place == 0;
-        named.push(if is_bare {
-            phrase!("the {name}")
-        } else {
-            phrase!("the {name} of {}", Phrase::listed(ids.iter().map(Named), 3))
-        });
+        named.push(if is_bare { phrase!("the {name}") } else { phrase!("the {name} of {}", Phrase::listed(ids, 3)) });
     }
     named.extend((all.len() > NAMED).then(|| phrase!("{} more", all.len() - NAMED)));
     Phrase::join(named, "and")

@@ -54,6 +54,11 @@ impl FieldRef {
         self.id.map_or(Name::NONE, Id::name)
     }
 
+    /// The same for a sentence.
+    pub(crate) fn named(&self) -> crate::text::NamedIn<'static, &'static Name> {
+        crate::text::NamedIn(self.kind, self.name())
+    }
+
     #[inline]
     pub fn entity(kind: &'static str, id: &Id) -> Self {
         Self { kind, id: Some(*id), sub: None, field: "" }

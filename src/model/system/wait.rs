@@ -92,7 +92,12 @@ impl Limit {
     pub fn describe(self, w: &System<'_>) -> Phrase {
         let Self::Above(ms, who) = self else { return "its own deadline".into() };
         let ms = show_ms(ms);
-        let call = |i: usize| w.brief.call.get_index(i).map_or_else(|| "a call".into(), |(id, _)| Phrase::of(id));
+        let call = |i: usize| {
+            w.brief
+                .call
+                .get_index(i)
+                .map_or_else(|| "a call".into(), |(id, _)| Phrase::of(crate::text::NamedIn("call", id)))
+        };
         match who {
             Waiter::Workload(i) => {
                 let (workload, stated) = w.brief.workload.get_index(i).unzip();

@@ -46,6 +46,23 @@ fn names_that_are_ordinary_words_change_nothing_else() {
 }
 
 #[test]
+fn calls_that_have_the_names_of_their_callees_change_no_word() {
+    holds(40, |answer, trial| {
+        let brief = answer.design.text();
+        let (mut alike, mut taken) = (brief.clone(), Vec::new());
+        for call in answer.design.entities("call") {
+            let callee = answer.design.get(&format!("{call}.to")).unwrap().trim_matches('\'');
+            if !taken.contains(&callee) && !brief.contains(&format!("'{}'", &call["call.".len()..])) {
+                alike = alike.replace(&format!("{call}."), &format!("call.{callee}."));
+                taken.push(callee);
+            }
+        }
+        let (expected, found) = (words(&document_of(&brief)), words(&document_of(&alike)));
+        trial.expect(expected == found, || format!("{:?}", expected.iter().zip(&found).find(|(a, b)| a != b)));
+    });
+}
+
+#[test]
 fn every_link_within_a_document_has_its_heading() {
     holds(40, |answer, trial| {
         let document = document_of(&answer.design.text());

@@ -285,3 +285,47 @@ fn a_part_that_certainly_stops_is_the_cause_before_one_whose_region_is_assumed()
         assert_eq!(row["cause"]["part"], "service.api", "{row}");
     }
 }
+
+#[test]
+fn the_numbers_in_an_invariant_stay_as_written() {
+    for words in ["Port 5432 stays closed", "The audit of 2027 adds up", "No lease is over 1500ms"] {
+        let store = format!(
+            "dataset.db = {{ product = 'postgresql', invariants = [{{ kind = 'uniqueness', text = '{words}' }}] }}
+            call.db = {{ from = 'api', to = 'db', timeout = '1s', attempts = 1 }}"
+        );
+        let document = document_of(&shop("900/s", &store));
+        assert!(document.contains(words), "{document}");
+    }
+}
+
+#[test]
+fn a_call_with_the_name_of_its_callee_is_shown_by_its_ends() {
+    let late = "rate_peak = '900/s', deadline = '500ms'";
+    for (old, new) in [
+        ("rate_peak = '900/s'", late),
+        ("timeout = '1s', attempts = 1", "attempts = 1"),
+        ("timeout = '1s', attempts = 1", "timeout = '1s', attempts = 12, retry_on = ['timeout']"),
+        ("attempts = 1", "attempts = 1, max_concurrency = 2, max_pending = 0"),
+    ] {
+        let alike = shop("900/s", MACHINE).replace(old, new);
+        let body =
+            |brief: &str| document_of(brief).lines().filter(|line| line.contains('`')).collect::<Vec<_>>().join("\n");
+        let own = body(&alike.replace("call.seats", "call.reserve"));
+        assert_eq!(body(&alike), own);
+        assert!(own.contains("`api` → `seats`") && !own.contains("`reserve`"), "{own}");
+    }
+}
+
+#[test]
+fn a_risk_gives_the_threads_that_a_hang_takes_once() {
+    let slow = "failure.slow = { mode = 'dep_slow', stance = 'tolerate_degraded', scope = ['service.seats'] }\n";
+    for (each, policy) in [
+        (30, "timeout = '3s', per_request = 0.2"),
+        (40, "timeout = '5s', per_request = 0.1"),
+        (64, "timeout = '9s', per_request = 0.1"),
+    ] {
+        let document =
+            document_of(&shop("900/s", &format!("{slow}{}", threads(each))).replace("timeout = '1s'", policy));
+        assert_eq!(line(&document, "1. **").matches("calls/s to `seats` wait").count(), 1, "{document}");
+    }
+}

@@ -12,7 +12,7 @@ use crate::evaluation::rules::{BROKEN_CHECK, Fix, UNSAFE_ROLLBACK};
 use crate::model::brief::{Change, Id};
 use crate::model::system::System;
 use crate::order::Order;
-use crate::text::{Named, Phrase, capital, phrase};
+use crate::text::{NamedIn, Phrase, capital, phrase};
 
 /// The most risks that get a row.
 const PROPOSED: usize = 10;
@@ -38,17 +38,24 @@ fn proposal(p: &Page<'_>, risk: &Risk, fix: &Fix) -> String {
     const NAMED: usize = 2;
     let (w, action) = (p.system(), risk.words_of(fix).action);
     let edits = fix.plain_edits(w.written());
-    let mut ids: IndexSet<&str> = edits.iter().filter_map(|edit| edit.path().split('.').nth(1)).collect();
-    if edits.is_empty() && !action.has_names() {
-        ids.extend(risk.findings.iter().filter_map(|finding| Some(&**finding.at.first()?.name())));
+    let mut parts: IndexSet<NamedIn<'_, &str>> = IndexSet::new();
+    for edit in edits.iter() {
+        let mut steps = edit.path().split('.');
+        parts.extend(steps.next().zip(steps.next()).map(|(table, id)| NamedIn(table, id)));
     }
-    ids.retain(|id| is_entity(w, id));
+    if edits.is_empty() && !action.has_names() {
+        for at in risk.findings.iter().filter_map(|finding| finding.at.first()) {
+            parts.insert(NamedIn(at.kind, at.name()));
+        }
+    }
+    parts.retain(|part| is_entity(w, part.1));
+    let names: IndexSet<Phrase> = parts.iter().map(Phrase::of).collect();
     let callee = |id: &str| w.call(id).and_then(|call| call.callee());
-    let is_named = |id: &&str| action.names(id) || callee(id).is_some_and(|to| action.names(to.id));
-    if ids.is_empty() || ids.len() > NAMED || ids.iter().any(is_named) {
+    let is_named = |id: &str| action.names(id) || callee(id).is_some_and(|to| action.names(to.id));
+    if names.is_empty() || names.len() > NAMED || parts.iter().any(|part| is_named(part.1)) {
         format!("Proposed: {}", p.text(action))
     } else {
-        p.text(phrase!("Proposed for {}: {action}", Phrase::join(ids.iter().map(Named), "and")))
+        p.text(phrase!("Proposed for {}: {action}", Phrase::join(names, "and")))
     }
 }
 

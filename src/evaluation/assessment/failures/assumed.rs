@@ -274,7 +274,7 @@ fn call_in_words(w: &System<'_>, call: FieldRef, own: &Assumption, all: &[Assump
     let is_twin = |other: &Assumption| other != own && kind(other) == kind(own) && ends(other.field()) == ends(call);
     match ends(call) {
         Some((from, to)) if all.iter().any(is_twin) => phrase!("each call from {} to {}", from.name(), to.name()),
-        _ => Phrase::of(call.name()),
+        _ => Phrase::of(call.named()),
     }
 }
 

@@ -230,7 +230,7 @@ impl Row {
 
     /// "rails, each instance".
     pub fn title(&self) -> Phrase {
-        if self.name().is_empty() { Phrase::of(self.subject) } else { phrase!("{}, {}", self.name(), self.subject) }
+        if self.name().is_empty() { Phrase::of(self.subject) } else { phrase!("{}, {}", self.at.named(), self.subject) }
     }
 
     /// Whether the need is above the supply, proven or not.
@@ -478,7 +478,7 @@ impl Row {
 
     /// The whole row in one line.
     pub fn sentence(&self) -> Phrase {
-        let name = if self.name().is_empty() { Phrase::new() } else { phrase!("{}, ", self.name()) };
+        let name = if self.name().is_empty() { Phrase::new() } else { phrase!("{}, ", self.at.named()) };
         phrase!("{name}{}; {}", self.headline(), self.explanation())
     }
 }

@@ -107,7 +107,7 @@ fn problem_words(key: &super::FindingSummary, today: &System<'_>) -> Phrase {
     let call = today.call(at.name()).filter(|call| call.at == *at);
     match call.and_then(|call| call.caller().zip(call.callee())) {
         Some((from, to)) => phrase!("{headline} (calls from {} to {})", from.id, to.id),
-        None => phrase!("{headline} ({})", at.name()),
+        None => phrase!("{headline} ({})", at.named()),
     }
 }
 

@@ -42,7 +42,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         out.report(rule, &[&c.at], t, |finding| {
             let all = if attempts > 1 { format!(" for {attempts} attempts") } else { String::new() };
             let (needed, worst, has) = (worst, show_ms(worst), show_ms(left));
-            let text = phrase!("{} needs up to {worst}{all}, but has only {has} ({})", c.id, whose.describe(w));
+            let text = phrase!("{} needs up to {worst}{all}, but has only {has} ({})", c.at.named(), whose.describe(w));
             let mut finding = finding.says(text).fields(["attempts", "timeout"]).condition(format!(
                 "the delays between the attempts add up to more than {}",
                 show_ms((left - timeout * f64::from(attempts)).max(0.0))

@@ -35,7 +35,7 @@ fn check(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
         let text = phrase!(
             "a request may take {}s, but {} gives up after {}s; work continues after the caller has reported a failure",
             seconds(limit.get()),
-            call.id,
+            call.at.named(),
             seconds(longest)
         );
         finding

@@ -139,7 +139,7 @@ fn longer(w: &System<'_>, c: &CallView<'_>, own: f64) -> (Vec<Edit>, Option<Phra
     let longest = longest.map_or_else(String::new, |time| format!(", up to {time}"));
     let mut limits = edits.keys().filter(|at| at.field != "attempts");
     let words = limits.next().map(|first| {
-        let name = first.name();
+        let name = first.named();
         let more = if limits.any(|at| at.id != first.id) { " and its callers" } else { "" };
         match first.field {
             "timeout" => phrase!("let {name}{more} wait longer{longest}"),

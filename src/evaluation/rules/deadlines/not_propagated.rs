@@ -24,7 +24,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             };
             let callee = c.stated().to().as_ref().map_or_else(|| "the callee".into(), |to| Phrase::of(to.id));
             finding
-                .says(phrase!("{} {what}, so {callee} continues to work after the caller has given up", c.id))
+                .says(phrase!("{} {what}, so {callee} continues to work after the caller has given up", c.at.named()))
                 .fields([field])
                 .fix(
                     2,

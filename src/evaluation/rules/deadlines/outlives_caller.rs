@@ -64,9 +64,9 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                     p.at,
                     p.at.field("timeout"),
                     if own > ms {
-                        phrase!("{} already gives up after {}", p.id, show_ms(ms))
+                        phrase!("{} already gives up after {}", p.at.named(), show_ms(ms))
                     } else {
-                        phrase!("{} gives up at the same moment", p.id)
+                        phrase!("{} gives up at the same moment", p.at.named())
                     },
                 )
             }
@@ -80,7 +80,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         out.report_at(if own > ms { Severity::Error } else { Severity::Warn }, rule, &[&c.at, &at], t, |finding| {
             let each = if c.stated_retries().is_some() { " for each attempt" } else { "" };
             let finding = finding
-                .says(phrase!("{} waits up to {}{each}, but {limit}", c.id, show_ms(own)))
+                .says(phrase!("{} waits up to {}{each}, but {limit}", c.at.named(), show_ms(own)))
                 .fields(["timeout"])
                 .because(field);
             let finding = with_fixes(finding, w, &c, own);

@@ -32,7 +32,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             };
             let text = phrase!(
                 "{} times out after {}, but {share} of healthy responses from {} take {} or longer",
-                c.id,
+                c.at.named(),
                 show_ms(timeout),
                 callee.id,
                 show_ms(slow)

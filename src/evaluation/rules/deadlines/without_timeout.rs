@@ -58,7 +58,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 edits.push(set(&c.at, "attempts", i64::from(n)));
             }
             finding
-                .says(phrase!("{} {missing}{effect}", c.id))
+                .says(phrase!("{} {missing}{effect}", c.at.named()))
                 .condition("the client sets no timeout by itself")
                 .fields(["timeout"])
                 .fix(0, text, edits)

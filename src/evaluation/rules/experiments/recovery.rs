@@ -15,7 +15,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let why = match (retry, w.queues().next(), w.caches().next()) {
         (Some(c), ..) => {
             c.take_attempts(&mut t);
-            phrase!("retries of {}", c.id)
+            phrase!("retries of {}", c.at.named())
         }
         (None, Some(q), _) => phrase!("a backlog in {}", q.id),
         (None, None, Some(c)) => phrase!("a cold cache {}", c.id),

@@ -81,7 +81,7 @@ fn report(
             Ok(ms) => format!("a retry can arrive up to {} later", show_ms(*ms)),
             Err(why) => why.clone(),
         };
-        let name = at.id.as_ref().map_or(at.kind, |id| id);
+        let name = at.named();
         let expire = if severity == Severity::Warn { "can expire" } else { "expire" };
         let text = phrase!("{name}: idempotency keys {expire} after {window}, but {why}");
         let finding = causes.iter().fold(finding.says(text).because(field), |finding, at| finding.because(*at));

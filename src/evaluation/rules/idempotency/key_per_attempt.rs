@@ -19,9 +19,12 @@ fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
     out.report_at(if retried { Severity::Error } else { Severity::Warn }, rule, &[&c.at], t, |finding| {
         let text = match source {
             IdempotencyKeySource::Server => {
-                phrase!("{}: the server creates the key, so a retry after a lost response is a new request", c.id)
+                phrase!(
+                    "{}: the server creates the key, so a retry after a lost response is a new request",
+                    c.at.named()
+                )
             }
-            _ => phrase!("{} creates a new key for every attempt, so retries count as new requests", c.id),
+            _ => phrase!("{} creates a new key for every attempt, so retries count as new requests", c.at.named()),
         };
         finding.says(text).fields(["idempotency.key_source"]).set(
             2,

@@ -25,7 +25,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         {
             let Some((first, others)) = calls else { continue };
             let more = if *others > 0 { format!(" and {others} more calls") } else { String::new() };
-            hidden.push(phrase!("{what} of {}{more}", first.id));
+            hidden.push(phrase!("{what} of {}{more}", first.at.named()));
             edits.push(set(&v.at, field, true));
             finding = finding.fields([field]);
             if field == "attempt_number_recorded" {

@@ -41,7 +41,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         t.take(c.trace_context());
         out.report(rule, &[&c.at], t, |finding| {
             finding
-                .says(phrase!("{} does not propagate the trace context: traces end there", c.id))
+                .says(phrase!("{} does not propagate the trace context: traces end there", c.at.named()))
                 .fields(["trace_context"])
                 .set(1, "propagate the header", "trace_context", true)
         });

@@ -51,7 +51,7 @@ fn missing(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
             "states no circuit breaker"
         };
         finding
-            .says(phrase!("{} {what}, so requests wait for timeouts while {callee} is down", c.id))
+            .says(phrase!("{} {what}, so requests wait for timeouts while {callee} is down", c.at.named()))
             .fields(["breaker.kind"])
             .fix(1, "add a circuit breaker on the failure rate, one per host", edits)
     });

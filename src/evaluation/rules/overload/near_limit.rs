@@ -279,18 +279,21 @@ impl Resource<'_> {
         let (harm, call) = (limit.harm(w, world), limit.waiting_call(w)?);
         let mut found = self.shortage(severity, self.limit * harm.overuse?, harm.text, &harm.trace);
         if found.trace.deciding().iter().any(|input| input.at == call.max_pending().at) {
-            found.condition = phrase!("calls wait while the pool of {} is full", call.id);
+            found.condition = phrase!("calls wait while the pool of {} is full", call.at.named());
         }
         let bulkhead = (self.limit / 2.0).floor().max(1.0) as i64;
         let is_timed = call.callee().is_some_and(|to| to.latency_p99().stated());
         found.repair = Some(match allotment::by_threads(w, &call) {
             Some(timeout) if !is_timed => (
-                phrase!("lower the timeout of {} to {timeout}, at which it holds a quarter of the threads", call.id),
+                phrase!(
+                    "lower the timeout of {} to {timeout}, at which it holds a quarter of the threads",
+                    call.at.named()
+                ),
                 vec![set(&call.at, "timeout", timeout.to_string())],
             ),
             // Calls that wait for the pool would hold their threads too.
             _ => (
-                phrase!("limit {} to {bulkhead} calls in flight, and reject further ones", call.id),
+                phrase!("limit {} to {bulkhead} calls in flight, and reject further ones", call.at.named()),
                 vec![set(&call.at, "max_concurrency", bulkhead), set(&call.at, "max_pending", 0)],
             ),
         });

@@ -41,7 +41,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             finding
                 .says(phrase!(
                     "{} can apply {what} up to {attempts} times: it retries on {} without an idempotency key",
-                    c.id,
+                    c.at.named(),
                     risky.join(" and ")
                 ))
                 .fields(["retry_on", "idempotency.mode"])

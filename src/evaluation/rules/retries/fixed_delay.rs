@@ -22,9 +22,9 @@ fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
     out.report(rule, &[&c.at], t, |finding| {
         let retries = attempts - 1;
         let text = match base {
-            None if retries == 1 => phrase!("{}: the retry has no delay", c.id),
-            None => phrase!("{}: {retries} retries without a delay", c.id),
-            Some(base) => phrase!("{}: {retries} retries, always {} apart", c.id, show_ms(base)),
+            None if retries == 1 => phrase!("{}: the retry has no delay", c.at.named()),
+            None => phrase!("{}: {retries} retries without a delay", c.at.named()),
+            Some(base) => phrase!("{}: {retries} retries, always {} apart", c.at.named(), show_ms(base)),
         };
         finding
             .says(text)

@@ -37,7 +37,7 @@ fn layers(w: &System<'_>, c: &CallView<'_>, t: &mut Provenance) -> Vec<Layer> {
         found.push(Layer {
             factor: attempts.into(),
             off: Some(set(&c.at, "attempts", 1)),
-            name: Phrase::of(c.id),
+            name: Phrase::of(c.at.named()),
             at,
             stated: c.attempts().stated(),
         });
@@ -46,7 +46,7 @@ fn layers(w: &System<'_>, c: &CallView<'_>, t: &mut Provenance) -> Vec<Layer> {
         && let Some(extra) = t.take(c.hedge_max())
     {
         let off = Edit::unset(c.at.field("hedge").to_string());
-        let name = phrase!("the hedging of {}", c.id);
+        let name = phrase!("the hedging of {}", c.at.named());
         found.push(Layer { factor: 1 + extra, off: Some(off), name, at: c.at.field("hedge.max"), stated: true });
     }
     for (product, attempts) in c.repeating_behind() {
@@ -59,7 +59,7 @@ fn layers(w: &System<'_>, c: &CallView<'_>, t: &mut Provenance) -> Vec<Layer> {
             .map(|p| Value::from(p.word()))
             .collect_vec();
         let off = Edit::set(c.at.field("via").to_string(), Value::Array(left));
-        let name = phrase!("{} on {}", product.title, c.id);
+        let name = phrase!("{} on {}", product.title, c.at.named());
         found.push(Layer { factor: attempts.into(), off: Some(off), name, at: c.at.field("via"), stated: true });
     }
     // Only a stated number of deliveries counts; otherwise every queue would be a layer.
@@ -184,7 +184,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             let is_for_conflicts =
                 |c: &CallView<'_>| c.retries() && c.stated().retry_on().as_deref() == Some(&[RetryOn::Conflict]);
             if let Some(c) = calls.iter().filter_map(|call| w.call_at(*call)).find(is_for_conflicts) {
-                text = phrase!("{text}, if each attempt of {} ends in a conflict", c.id);
+                text = phrase!("{text}, if each attempt of {} ends in a conflict", c.at.named());
             }
             match callee {
                 Some(callee) if factor > 3.0 => text = phrase!("{text}; {}", simulated.clause(callee.id, factor, peak)),

@@ -16,7 +16,10 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let retries = c.take_attempts(&mut t) - 1;
         out.report(rule, &[&c.at], t, |finding| {
             finding
-                .says(phrase!("{} retries permanent errors up to {retries} times, although no retry can succeed", c.id))
+                .says(phrase!(
+                    "{} retries permanent errors up to {retries} times, although no retry can succeed",
+                    c.at.named()
+                ))
                 .fields(["retry_on"])
                 .set(0, "do not retry permanent errors", "retry_on", without(&on, &[RetryOn::Permanent]))
         });

@@ -122,7 +122,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             let finding =
                 finding.condition(phrase!("{} has less than {} to spare", callee.id, Amount::PerSecond(at_once)));
             let within = if spread > 0.0 { format!("within {}", show_ms(spread)) } else { "at once".to_owned() };
-            let start = phrase!("{}: {} clients can connect {within}, but {}", c.id, Amount::Count(clients), callee.id);
+            let start =
+                phrase!("{}: {} clients can connect {within}, but {}", c.at.named(), Amount::Count(clients), callee.id);
             let finding = finding.fields(["reconnect_spread"]).because(callee.at.field("capacity"));
             if spare <= 0.0 {
                 return finding

@@ -18,7 +18,10 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         t.take(honour);
         out.report(rule, &[&c.at], t, |finding| {
             finding
-                .says(phrase!("{} retries throttled requests up to {retries} times and ignores Retry-After", c.id))
+                .says(phrase!(
+                    "{} retries throttled requests up to {retries} times and ignores Retry-After",
+                    c.at.named()
+                ))
                 .fields(["honour_retry_after", "retry_on"])
                 .set(0, "honour Retry-After", "honour_retry_after", true)
                 .set(0, "do not retry throttled requests", "retry_on", without(&on, &[RetryOn::Throttled]))

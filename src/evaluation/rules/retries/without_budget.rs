@@ -58,7 +58,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 .map_or(("the callee".into(), None), |callee| (Phrase::of(callee.id), callee.load().admitted));
             let text = phrase!(
                 "{}: retries multiply the load by {} in an outage, and {}",
-                c.id,
+                c.at.named(),
                 show_short(factor),
                 simulated.clause(&name, factor, peak)
             );

@@ -17,7 +17,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let is_optional = call.is_some_and(|call| call.critical == Some(false) && call.queue.is_none());
         let severity = if *is_brief || is_optional { Severity::Warn } else { Severity::Error };
         out.report_at(severity, rule, &[&user, &absent], out.trace(), |f| {
-            let who = call.and_then(|call| call.from.as_ref()).map_or_else(|| Phrase::of(user.name()), Phrase::of);
+            let who = call.and_then(|call| call.from.as_ref()).map_or_else(|| Phrase::of(user.named()), Phrase::of);
             let (state, field, repair) = match (orphan.is_removed, is_brief) {
                 (true, false) => ("is removed", "removed", "end that use in an earlier phase"),
                 (true, true) => ("can be removed first", "removed", "end that use in an earlier phase"),

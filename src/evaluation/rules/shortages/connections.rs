@@ -29,7 +29,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                     .map(|(pool, size)| set(&pool.at, pool.at.field, *size as i64))
                     .collect_vec();
                 let is_alike = sizes.iter().all(|size| *size == sizes[0]);
-                let named = pools.iter().zip(&sizes).map(|(pool, size)| phrase!("{size} for {}", pool.at.name()));
+                let named = pools.iter().zip(&sizes).map(|(pool, size)| phrase!("{size} for {}", pool.at.named()));
                 let sizes = if is_alike { sizes[0].to_string() } else { crate::text::join(named, "and") };
                 finding.fix(1, format!("limit the pool of each instance to {sizes}"), edits)
             };

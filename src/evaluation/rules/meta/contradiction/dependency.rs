@@ -21,7 +21,7 @@ pub(super) fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
             edits.push(set(&c.at, "critical", false));
         }
         finding
-            .says(phrase!("{}: {callee} is a soft dependency, but the caller {why}", c.id))
+            .says(phrase!("{}: {callee} is a soft dependency, but the caller {why}", c.at.named()))
             .fix(1, "respond without it", edits)
             .fix(0, "declare it a hard dependency", vec![set(&c.at, "client_avail_dependency", "hard")])
     });
