@@ -3,6 +3,7 @@
 use indexmap::IndexSet;
 
 use super::failures::{Assumption, Kind, Row};
+use crate::evaluation::numbers::distance::assumed_near;
 use crate::evaluation::numbers::outcome::{Event, Outcome, Writes, is_promoted_by_hand};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::Lacking;
@@ -69,6 +70,13 @@ pub(crate) fn assumptions(w: &System<'_>, rows: &[Row]) -> Vec<Phrase> {
         all.push(phrase!("the instances of {names} spread over the zones of the first region"));
     }
     all.extend(of_rows(rows, &[unplaced, spread].concat()));
+    let near: IndexSet<Id> = w.calls().filter_map(|call| assumed_near(&call)).collect();
+    if has_load && !near.is_empty() {
+        all.push(phrase!(
+            "the round trips of {} are those of the most favourable placement",
+            Phrase::listed(&near, NAMED)
+        ));
+    }
     all.extend(overloaded_providers(w, rows).into_iter().map(|id| phrase!("{id} rejects its excess load at once")));
     all.extend(w.datasets().filter_map(|d| leader_zone(&d)).take(NAMED));
     let unshared = w.caches().filter(|cache| has_load && cache.lacks_shares());

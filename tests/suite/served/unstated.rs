@@ -177,3 +177,33 @@ fn a_cache_that_goes_with_one_machine_is_an_assumption_unless_its_replicas_are_s
         assert!(is_assumed("") && !is_assumed("replication.n = 1\n"), "{product}");
     }
 }
+
+#[test]
+fn callers_in_two_regions_cross_to_one_leader_wherever_it_runs() {
+    for product in ["rds", "postgresql", "mysql"] {
+        let brief = |callers: &str, store: &str| {
+            format!(
+                "schema = 6
+                region = {{ eu.zones = ['a', 'b'], us.zones = ['a', 'b'] }}
+                topology.rtt = [{{ between = ['eu/*', 'us/*'], p50 = '80ms' }}]
+                workload.web = {{ entry_service = 'api', rate_peak = '2000/s' }}
+                service.api = {{ replicas = 4, placement = [{callers}], capacity = '9000/s' }}
+                limit.t = {{ service = 'api', kind = 'threads', scope = 'instance', limit = 15 }}
+                dataset.db = {{ product = '{product}', capacity = '9000/s', service_time.mean = '2ms'{store} }}
+                call.db = {{ from = 'api', to = 'db', timeout = '1s', attempts = 1 }}"
+            )
+        };
+        let (both, assumed) = ("'eu/*', 'us/*'", "the round trips of `db` are those of the most favourable placement");
+        let peak = |brief: String| promise(&brief, "peak/workload.web");
+        let unplaced = peak(brief(both, ""));
+        assert_eq!(unplaced.0, "broken", "{product}: {}", unplaced.1);
+        for home in ["eu", "us"] {
+            let placed = brief(both, &format!(", replication.placement = ['{home}/*']"));
+            assert!(!document_of(&placed).contains(assumed), "{product} in {home}");
+            assert_eq!(peak(placed), unplaced, "{product} in {home}");
+        }
+        assert_eq!(peak(brief("'us/*'", "")).0, "kept", "{product}");
+        assert!(document_of(&brief("'us/*'", "")).contains(assumed), "{product}");
+        assert!(!document_of(&brief("'eu/*'", "")).contains(assumed), "{product}");
+    }
+}

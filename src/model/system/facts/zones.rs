@@ -9,7 +9,7 @@ impl System<'_> {
         all.get(zone).cloned().unwrap_or_else(|| self.zone_fact(zone))
     }
 
-    fn zone_names(&self) -> &[Id] {
+    pub(crate) fn zone_names(&self) -> &[Id] {
         self.memo.zone_names.get_or_init(|| {
             let regions = self.brief.region.iter();
             regions.flat_map(|(r, region)| region.zone.keys().map(move |z| Id::from(format!("{r}/{z}")))).collect_vec()
