@@ -207,3 +207,26 @@ fn callers_in_two_regions_cross_to_one_leader_wherever_it_runs() {
         assert!(!document_of(&brief("'eu/*'", "")).contains(assumed), "{product}");
     }
 }
+
+#[test]
+fn a_store_goes_with_all_its_stated_zones_under_any_scheme() {
+    for store in ["product = 'rabbitmq', replication.n = 3", "product = 'postgresql'", "size = '1 GB'"] {
+        let brief = |placement: &str| {
+            format!(
+                "schema = 6
+                region = {{ eu.zones = ['a', 'b', 'c'], us.zones = ['a', 'b', 'c'] }}
+                workload.web = {{ entry_service = 'api', rate_peak = '100/s' }}
+                failure.f = {{ mode = 'region_loss', stance = 'tolerate_degraded' }}
+                service.api = {{ replicas = 6, placement = ['eu/*', 'us/*'], capacity = '9000/s' }}
+                dataset.db = {{ {store}, rpo = '0s', replication.placement = [{placement}] }}
+                call.db = {{ from = 'api', to = 'db', timeout = '1s', attempts = 1 }}"
+            )
+        };
+        let confined = brief("'eu/a', 'eu/b', 'eu/c'");
+        let (state, evidence) = promise(&confined, "survives/failure.f");
+        assert!(state == "broken" && evidence.contains("no replica of db is left"), "{store}: {state}: {evidence}");
+        assert_eq!(promise(&confined, "no-loss/dataset.db").0, "broken", "{store}");
+        let (_, evidence) = promise(&brief("'eu/a', 'us/a', 'eu/b'"), "survives/failure.f");
+        assert!(!evidence.contains("no replica of db is left"), "{store}: {evidence}");
+    }
+}

@@ -75,7 +75,8 @@ impl Outcome {
     fn calculate(d: &DatasetView<'_>, event: &Event) -> Self {
         let (r, mut out) = (d.replication(), Self::default());
         let is_single = *r.stated().n() == Some(1);
-        let scheme = if is_single { out.inputs.mention(r.scheme()) } else { out.inputs.require(r.scheme()) };
+        let is_gone = matches!(event, Event::Places(lost) if replicas::has_no_place_left(d, lost));
+        let scheme = if is_single || is_gone { out.inputs.mention(r.scheme()) } else { out.inputs.require(r.scheme()) };
         let Some(scheme) = scheme else { return out };
         let mut count = replicas::Count { d, r, scheme, out: &mut out };
         let writes = match event {
@@ -84,6 +85,7 @@ impl Outcome {
             }
             _ if d.is_opaque() => count.hosted(event),
             Event::Machines(lost) => count.machines(*lost),
+            Event::Places(lost) if is_gone => Some(count.all_places(lost)),
             Event::Places(lost) => count.places(lost),
             Event::Partition(side, others) if count.is_placed() => count.partition(side, others),
             Event::Partition(..) | Event::Isolated => count.isolated(),

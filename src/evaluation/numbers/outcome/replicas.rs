@@ -3,7 +3,14 @@
 use super::{Lack, Lost, Outcome, Writes};
 use crate::evaluation::numbers::prelude::*;
 use crate::model::brief::catalogue::Ability;
-use crate::model::system::loss::{Part, RemainingReplicas};
+use crate::model::system::loss::{Part, RemainingReplicas, is_zone_up};
+
+/// Whether a loss takes every zone of a stated placement, so that no scheme and no number of replicas helps.
+pub(super) fn has_no_place_left(d: &DatasetView<'_>, lost: &[Part]) -> bool {
+    let Some(placement) = d.replication().stated().placement() else { return false };
+    let has_zone = d.system().zones_of(placement).iter().any(|zone| is_zone_up(zone, lost));
+    !has_zone && !d.is_opaque() && RemainingReplicas::after(d, lost).is_some_and(|replicas| replicas.left() == 0)
+}
 
 /// One dataset in one case. Its methods return the writes, or `None` where an input is missing, and fill in the rest.
 pub(super) struct Count<'a, 'o> {
@@ -50,6 +57,14 @@ impl Count<'_, '_> {
             self.out.inputs.require(self.r.failover_arbiter_placement());
         }
         self.new_leader()
+    }
+
+    /// The loss of all its stated places.
+    pub fn all_places(&mut self, lost: &[Part]) -> Writes {
+        self.out.exposure = self.d.exposure(lost, &mut Provenance::new());
+        self.out.inputs.take(self.r.placement());
+        self.lose_all(has_region(lost));
+        self.no_replica("replication.placement")
     }
 
     pub fn places(&mut self, lost: &[Part]) -> Option<Writes> {
