@@ -39,7 +39,7 @@ fn proposal(p: &Page<'_>, risk: &Risk, fix: &Fix) -> String {
     let (w, action) = (p.system(), risk.words_of(fix).action);
     let edits = fix.plain_edits(w.written());
     let mut parts: IndexSet<NamedIn<'_, &str>> = IndexSet::new();
-    for edit in edits.iter() {
+    for edit in &edits {
         let mut steps = edit.path().split('.');
         parts.extend(steps.next().zip(steps.next()).map(|(table, id)| NamedIn(table, id)));
     }
