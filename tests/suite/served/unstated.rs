@@ -226,6 +226,9 @@ fn a_store_goes_with_all_its_stated_zones_under_any_scheme() {
         let (state, evidence) = promise(&confined, "survives/failure.f");
         assert!(state == "broken" && evidence.contains("no replica of db is left"), "{store}: {state}: {evidence}");
         assert_eq!(promise(&confined, "no-loss/dataset.db").0, "broken", "{store}");
+        let is_counted = store.contains("replication.n");
+        let (state, _) = promise(&brief("'eu/a', 'eu/b'"), "survives/failure.f");
+        assert_eq!(state == "broken", !is_counted, "{store}: {state}");
         let (_, evidence) = promise(&brief("'eu/a', 'us/a', 'eu/b'"), "survives/failure.f");
         assert!(!evidence.contains("no replica of db is left"), "{store}: {evidence}");
     }

@@ -7,9 +7,14 @@ use crate::model::system::loss::{Part, RemainingReplicas, is_zone_up};
 
 /// Whether a loss takes every zone of a stated placement, so that no scheme and no number of replicas helps.
 pub(super) fn has_no_place_left(d: &DatasetView<'_>, lost: &[Part]) -> bool {
-    let Some(placement) = d.replication().stated().placement() else { return false };
-    let has_zone = d.system().zones_of(placement).iter().any(|zone| is_zone_up(zone, lost));
-    !has_zone && !d.is_opaque() && RemainingReplicas::after(d, lost).is_some_and(|replicas| replicas.left() == 0)
+    let stated = d.replication().stated();
+    let Some(placement) = stated.placement() else { return false };
+    let zones = d.system().zones_of(placement);
+    if d.is_opaque() || zones.is_empty() || zones.iter().any(|zone| is_zone_up(zone, lost)) {
+        return false;
+    }
+    // A stated number above that of the zones leaves the places of some replicas open.
+    RemainingReplicas::after(d, lost).is_some() || stated.n().or(*stated.voters()).is_none()
 }
 
 /// One dataset in one case. Its methods return the writes, or `None` where an input is missing, and fill in the rest.
