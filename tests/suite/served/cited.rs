@@ -329,3 +329,34 @@ fn a_risk_gives_the_threads_that_a_hang_takes_once() {
         assert_eq!(line(&document, "1. **").matches("calls/s to `seats` wait").count(), 1, "{document}");
     }
 }
+
+#[test]
+fn a_part_that_only_some_requests_need_does_not_make_a_total_outage_certain() {
+    for other in [
+        "service.audit = { replicas = 2, placement = ['eu/*'] }",
+        "dataset.audit = { product = 'postgresql', replication.placement = ['eu/a', 'eu/b'] }",
+        "dataset.audit = { product = 'kafka', replication.placement = ['eu/*'] }
+        service.worker = { replicas = 2, placement = ['eu/*', 'us/*'] }
+        queue.audit = { on = 'worker', kind = 'broker_log' }",
+    ] {
+        let users = |share: f64| {
+            let brief = format!(
+                "schema = 6
+                region = {{ eu.zones = ['a', 'b', 'c'], us.zones = ['a', 'b', 'c'] }}
+                workload.web = {{ entry_service = 'api', rate_peak = '100/s' }}
+                failure.f = {{ mode = 'region_loss', stance = 'tolerate_degraded' }}
+                service.api = {{ replicas = 6, placement = ['eu/*', 'us/*'], capacity = '9000/s' }}
+                dataset.db.product = 'rds_multi_az'
+                call.db = {{ from = 'api', to = 'db', timeout = '1s', attempts = 1 }}
+                {other}
+                call.audit = {{ from = 'api', to = 'audit', timeout = '1s', attempts = 1, per_request = {share:?} }}"
+            );
+            let row = super::row(&brief, "lost/region.eu");
+            ["users", "because"].map(|key| row[key].as_str().unwrap().to_owned())
+        };
+        let ([some, _], [all, because]) = (users(0.1), users(1.0));
+        assert!(some.starts_with("all requests fail") && some.ends_with("(if db runs only in eu)"), "{some}");
+        assert!(all.starts_with("all requests fail") && !all.contains("(if"), "{all}");
+        assert!(because.contains("audit") && !because.contains("db"), "{because}");
+    }
+}

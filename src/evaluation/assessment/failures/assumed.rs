@@ -56,14 +56,12 @@ pub(super) struct Assumed {
 
 pub(super) fn assumed(w: &System<'_>, world: &World, result: &Served) -> Assumed {
     let mut all = indexmap::IndexSet::new();
-    all.extend(places(w, world, result));
+    let places = places(w, world, result);
+    let guessed = stopped_by_assumption(w, result, &places);
+    all.extend(places);
     all.extend(calls(w, world, result));
     // If a stated place loses a part that every request needs, the places of the others decide only about their data.
-    let is_placed = |part: &usize| {
-        let at = w.network().parts[Model::of(w).holder(*part).unwrap_or(*part)];
-        !all.contains(&Assumption::FirstRegion(at)) && !all.contains(&Assumption::InLostZone(at))
-    };
-    if !result.are_all_doomed(w) || !result.fatal_parts(w).iter().any(is_placed) {
+    if !result.are_doomed_despite(w, world, &guessed) {
         return Assumed { users: all.into_iter().collect_vec(), data: Vec::new() };
     }
     let mut assumed = Assumed::default();
@@ -80,22 +78,36 @@ pub(super) fn assumed(w: &System<'_>, world: &World, result: &Served) -> Assumed
     assumed
 }
 
-/// A part that fails every request wherever `suspect` runs, if that stops only by an assumed placement.
-pub(super) fn certain_stop(w: &System<'_>, world: &World, result: &Served, suspect: FieldRef) -> Option<FieldRef> {
-    if !world.events.iter().any(|(event, _)| matches!(event, Event::Places(_))) || !result.are_all_doomed(w) {
+/// A part that fails every request wherever the others run, if one of the `suspects` stops only by an assumed placement.
+pub(super) fn certain_stop(w: &System<'_>, world: &World, result: &Served, suspects: &[FieldRef]) -> Option<FieldRef> {
+    if suspects.is_empty() || !world.events.iter().any(|(event, _)| matches!(event, Event::Places(_))) {
         return None;
     }
-    let (model, all) = (Model::of(w), places(w, world, result));
-    let is_assumed = |part: usize| {
-        let at = model.at(model.holder(part).unwrap_or(part));
-        all.contains(&Assumption::FirstRegion(at)) || all.contains(&Assumption::InLostZone(at))
-    };
-    if !is_assumed(w.network().part(&suspect)?) {
+    let guessed = stopped_by_assumption(w, result, &places(w, world, result));
+    let is_guessed = |part: &usize| suspects.contains(&w.network().parts[*part]);
+    if !guessed.iter().any(is_guessed) || !result.are_doomed_despite(w, world, &guessed) {
         return None;
     }
     let is_gone = |part: usize| !matches!(result.state.conditions[part].stop, Some(Stop::Unready(_)));
-    let certain = result.fatal_parts(w).into_iter().filter(|part| !is_assumed(*part) && is_gone(*part));
-    certain.map(|part| model.at(part)).min_by_key(|at| (at.kind, at.id))
+    let certain = result.fatal_parts(w).into_iter().filter(|part| !guessed.contains(part) && is_gone(*part));
+    certain.map(|part| Model::of(w).at(part)).min_by_key(|at| (at.kind, at.id))
+}
+
+/// The parts that would go on if they, or the parts that hold their contents or answer their probes, ran elsewhere.
+fn stopped_by_assumption(w: &System<'_>, result: &Served, places: &[Assumption]) -> Vec<usize> {
+    let (model, mut all) = (Model::of(w), Vec::new());
+    for (part, condition) in result.state.conditions.iter().enumerate() {
+        let origin = match condition.stop {
+            None => continue,
+            Some(Stop::Unready(probed)) => probed,
+            Some(_) => part,
+        };
+        let at = model.at(model.holder(origin).unwrap_or(origin));
+        if places.contains(&Assumption::FirstRegion(at)) || places.contains(&Assumption::InLostZone(at)) {
+            all.push(part);
+        }
+    }
+    all
 }
 
 /// The calls without a stated timeout to an overloaded part that requests can do without.

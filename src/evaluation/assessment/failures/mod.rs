@@ -79,7 +79,8 @@ const NAMED: usize = 6;
 
 fn row(w: &System<'_>, world: &World, result: &Served, is_tolerated: bool) -> Row {
     let (mut seen, (data, harms)) = (users::seen(w, world, result), data::at_stake(w, world, result));
-    if let Some(part) = seen.culprit.and_then(|culprit| assumed::certain_stop(w, world, result, culprit.part)) {
+    let suspects = seen.culprit.map(|culprit| culprit.part).into_iter().chain(seen.blamed).collect_vec();
+    if let Some(part) = assumed::certain_stop(w, world, result, &suspects) {
         seen.culprit = Some(Culprit { part, lacks: Lacking::Availability });
         seen.because = Some(phrase!("{} stops", part.name()));
     }

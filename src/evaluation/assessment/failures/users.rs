@@ -34,6 +34,8 @@ pub(in crate::evaluation::assessment) struct Seen {
     /// Those whose leader may be in the lost place.
     unplaced: Vec<Id>,
     pub good: Option<[f64; 2]>,
+    /// The part that `because` is about, if it stops or reaches a limit.
+    pub blamed: Option<FieldRef>,
     pub pause_ms: Option<f64>,
     pub waits_for: Vec<FieldRef>,
 }
@@ -77,6 +79,7 @@ pub(super) fn seen(w: &System<'_>, world: &World, result: &Served) -> Seen {
     if keep_failing {
         let further = if are_doomed { Vec::new() } else { result.further_causes(w, world, &causes) };
         own.because = limit.map(|limit| reason(w, result, limit, &further));
+        own.blamed = limit.map(|limit| network.parts[limit.part]);
         for limit in causes.iter().filter(|limit| !are_doomed && limit.is_of_load()).chain(&further) {
             own.further.push(Culprit { part: network.parts[limit.part], lacks: limit.lacks() });
         }
@@ -86,7 +89,7 @@ pub(super) fn seen(w: &System<'_>, world: &World, result: &Served) -> Seen {
     for part in &result.state.demoted {
         let is_needed = result.requests.is_empty() || Model::of(w).is_needed[*part];
         own.is_harmful |= is_needed;
-        own.because = Some(demotion(w, *part));
+        (own.because, own.blamed) = (Some(demotion(w, *part)), Some(network.parts[*part]));
         parts.extend((!keep_failing).then(|| phrase!("writes to {} stop", network.parts[*part].name())));
     }
     parts.extend(locks::lost(w, result));
@@ -368,7 +371,7 @@ fn datasets(w: &System<'_>, result: &Served, own: &mut Seen) -> Vec<Phrase> {
                 own.is_partial |= matches!(struck.event, Event::Machines(_)) && (is_split || is_local);
                 all.extend((!own.is_harmful).then(|| phrase!("writes to {} stop", d.id)));
                 own.is_harmful = true;
-                own.because = Some(text.clone());
+                (own.because, own.blamed) = (Some(text.clone()), Some(d.at));
                 own.further.retain(|cause| cause.lacks != Lacking::Throughput);
             }
             Writes::AfterFailover | Writes::ByHand => {

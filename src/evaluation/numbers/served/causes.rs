@@ -89,12 +89,7 @@ impl Served {
         let fatal = self.fatal_parts(w);
         let is_overloaded = self.limits.iter().any(Limit::is_overload);
         if all.iter().any(Limit::can_follow) && (is_overloaded || !fatal.is_empty()) {
-            let mut state = self.state.clone();
-            for part in &fatal {
-                state.conditions[*part] = HEALTHY;
-            }
-            state.datasets.retain(|struck| !fatal.contains(&struck.part));
-            let repaired = walk_once(Model::of(w), &state, world.load, Some(healthy(w)), Overload::Rejects);
+            let repaired = self.repaired(w, world, &fatal);
             let remaining = repaired.deciding();
             if remaining.is_empty() && all.iter().any(Limit::is_saturation) && fatal.is_empty() {
                 // Without its queue, a part that is just full fails nothing.
@@ -130,6 +125,22 @@ impl Served {
             all.order_by(|a, b| rank(a).cmp(&rank(b)).then(b.lost.total_cmp(&a.lost)));
         }
         all
+    }
+
+    /// The same case if some parts went on, and no overloaded part had a queue.
+    fn repaired(&self, w: &System<'_>, world: &World, parts: &[usize]) -> Self {
+        let mut state = self.state.clone();
+        for part in parts {
+            state.conditions[*part] = HEALTHY;
+        }
+        state.datasets.retain(|struck| !parts.contains(&struck.part));
+        walk_once(Model::of(w), &state, world.load, Some(healthy(w)), Overload::Rejects)
+    }
+
+    /// Whether every request fails for a part that is gone, even if some other parts went on.
+    pub fn are_doomed_despite(&self, w: &System<'_>, world: &World, parts: &[usize]) -> bool {
+        self.are_all_doomed(w)
+            && (parts.is_empty() || self.repaired(w, world, parts).requests.iter().all(|own| own.good < NONE))
     }
 
     /// Whether a limit holds back only calls to a part that answers none of them.
