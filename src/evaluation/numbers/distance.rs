@@ -11,6 +11,7 @@ use crate::collect::CollectVec;
 use crate::formulas::latency::{great_circle_km, rtt_floor_ms};
 use crate::geography::{Point, round_trip_ms};
 use crate::model::brief::{Id, Scheme};
+use crate::model::system::load::exceeds;
 use crate::model::system::loss::{Part, is_zone_up};
 
 /// A round trip between two zones, milliseconds.
@@ -106,8 +107,41 @@ fn across(system: &System<'_>, a: &str, b: &str, t: &mut Provenance) -> Option<f
 
 /// The mean of the round trips of a call without some lost places, ms.
 pub(crate) fn mean_trip_ms(c: &CallView<'_>, lost: &[Part]) -> f64 {
-    let trips = trips_of(c, lost);
+    mean(&trips_of(c, lost))
+}
+
+fn mean(trips: &[RoundTrip]) -> f64 {
     trips.iter().map(|time| time.p50 / trips.len() as f64).sum()
+}
+
+/// The callers of a call with the longest round trip, where others are nearer.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Farthest {
+    /// Of all callers, below 1.
+    pub share: f64,
+    pub trip_ms: f64,
+    /// Of all callers.
+    pub mean_trip_ms: f64,
+}
+
+impl Farthest {
+    pub fn of(c: &CallView<'_>, lost: &[Part]) -> Option<Self> {
+        let trips = trips_of(c, lost);
+        let trip_ms = trips.iter().map(|trip| trip.p50).reduce(f64::max)?;
+        let far = trips.iter().filter(|trip| trip.p50 >= trip_ms).count();
+        // Reads from a replica stay in their region.
+        let has_near_reads = c.system().dataset(c.callee()?.id).is_some_and(|d| spread_reads(&d) > 0.0);
+        if far == trips.len() || has_near_reads {
+            return None;
+        }
+        Some(Self { share: far as f64 / trips.len() as f64, trip_ms, mean_trip_ms: mean(&trips) })
+    }
+
+    /// Their time for a call that takes `mean_ms` for all callers. None where that is no longer, as in a hang.
+    pub fn time(&self, mean_ms: f64, timeout_ms: f64) -> Option<f64> {
+        let ms = (mean_ms - self.mean_trip_ms + self.trip_ms).min(timeout_ms);
+        (mean_ms >= self.mean_trip_ms && exceeds(ms, mean_ms)).then_some(ms)
+    }
 }
 
 /// The round trips of a call between regions, one for each zone of its caller. A caller reaches the nearest instance of its
@@ -171,9 +205,8 @@ fn trips_between(w: &System<'_>, here: &[Id], there: &[Id]) -> Vec<RoundTrip> {
 fn trips_to_best_region(w: &System<'_>, here: &[Id], lost: &[Part]) -> Vec<RoundTrip> {
     let mut homes = w.zone_names().iter().copied().filter(|zone| is_zone_up(zone, lost)).collect_vec();
     homes.dedup_by(|a, b| region_of(a) == region_of(b));
-    let total = |trips: &[RoundTrip]| trips.iter().map(|trip| trip.p50).sum::<f64>();
     let choices = homes.iter().map(|home| trips_between(w, here, &[*home]));
-    choices.min_by(|a, b| total(a).total_cmp(&total(b))).unwrap_or_default()
+    choices.min_by(|a, b| mean(a).total_cmp(&mean(b))).unwrap_or_default()
 }
 
 /// The end of a call that has no placement and is taken to be near the other end, which runs outside the first region.

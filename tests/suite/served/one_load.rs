@@ -136,3 +136,33 @@ fn a_limiter_on_a_service_does_not_also_limit_a_call_with_its_name() {
         assert_eq!([state("seats"), state("reserve")], ["kept", "kept"], "{limit}");
     }
 }
+
+#[test]
+fn the_pools_of_the_farthest_region_fail_only_their_own_calls() {
+    let far_service = "service.db = { replicas = 2, placement = ['eu/*']";
+    let leader = "dataset.db = { product = 'postgresql', replication.placement = ['eu/a', 'eu/b']";
+    // 500/s x 100ms are 50 calls in us. The mean round trip would need 55 connections in both regions together.
+    for (callee, pool) in [(far_service, 20), (leader, 15), ("dataset.db = { product = 'rds_multi_az'", 10)] {
+        let brief = format!(
+            "schema = 6
+            region = {{ eu.zones = ['a', 'b'], us.zones = ['a', 'b'] }}
+            topology.rtt = [{{ between = ['eu/*', 'us/*'], p50 = '90ms' }}]
+            workload.web = {{ entry_service = 'api', rate_peak = '1000/s' }}
+            service.api = {{ replicas = 4, placement = ['eu/*', 'us/*'], capacity = '9000/s' }}
+            {callee}, service_time.mean = '10ms' }}
+            call.db = {{ from = 'api', to = 'db', timeout = '1s', attempts = 1, max_concurrency = {pool}, max_pending = 0 }}"
+        );
+        let (peak, has) = (super::row(&brief, "peak"), 2 * pool);
+        let good = 0.5 + 0.5 * f64::from(has) / 50.0;
+        assert!((peak["good"][1].as_f64().unwrap() - good).abs() < 0.005, "{good}: {peak}");
+        let reason = format!(
+            "500 requests/s in the farthest region wait 100ms each and need 50 connections; the pool has {has}"
+        );
+        super::assert_says(&peak["because"], &reason);
+        let (_, text) = super::finding(&brief, "OVL-14/call.db").unwrap();
+        assert!(
+            text.contains(&format!("500/s x 100ms are 50 requests in flight, but its instances allow {has}")),
+            "{text}"
+        );
+    }
+}

@@ -51,6 +51,14 @@ pub(crate) struct Passage {
     pub supply: f64,
     /// The share that passes. Requests in flight vary, so it can be below 1 although the mean need fits.
     pub share: f64,
+    /// The part of the calls and of the copies that the need and the supply are for, if that is the farthest region.
+    pub farthest: Option<FarCalls>,
+}
+
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct FarCalls {
+    pub share: f64,
+    pub ms: f64,
 }
 
 impl Gate {
@@ -166,7 +174,21 @@ impl Gate {
             Unit::Fatal => 0.0,
             _ => supply / need,
         };
-        Passage { need, supply, share }
+        Passage { need, supply, share, farthest: None }
+    }
+
+    /// The same for the gate of a call. Instances do not share their pools, so those of the farthest region fill first.
+    pub fn pass_calls(&self, per_s: f64, mean_ms: f64, left: f64, far: Option<FarCalls>) -> Passage {
+        let is_of_instance = self.unit == Unit::Pool && self.copies.most > 1.0 && self.copies.most.is_finite();
+        let Some(far) = far.filter(|_| is_of_instance) else { return self.pass(per_s, mean_ms, left, 1.0) };
+        let near_ms = (mean_ms - far.share * far.ms) / (1.0 - far.share);
+        let [own, near] = [far.ms, near_ms].map(|ms| self.pass(per_s, ms, left, 1.0));
+        Passage {
+            need: far.share * own.need,
+            supply: far.share * own.supply,
+            share: far.share * own.share + (1.0 - far.share) * near.share,
+            farthest: Some(far),
+        }
     }
 
     /// The field that decides whether it has enough copies.

@@ -214,6 +214,9 @@ impl Limit {
             Cause::Capacity { utilisation, .. } => phrase!("{id} is at {} of its capacity", whole_percent(utilisation)),
             Cause::Gate { gate, passage, .. } if gate.counts_time() && passage.need.is_finite() => {
                 let owner = match self.edge.and_then(|edge| callee_of(w, edge)) {
+                    Some(callee) if passage.farthest.is_some() => {
+                        phrase!("in the farthest region, the pool of {id} for {}", callee.name())
+                    }
                     Some(callee) => phrase!("the pool of {id} for {}", callee.name()),
                     None => Phrase::of(id),
                 };
@@ -278,7 +281,12 @@ impl Limit {
                     Some(stall) => {
                         (phrase!("{} calls/s to {}", show_short(rate * stall.share), to(stall.edge)), stall.ms)
                     }
-                    None => (phrase!("{} requests/s", show_short(rate)), ms),
+                    None => match passage.farthest {
+                        Some(far) => {
+                            (phrase!("{} requests/s in the farthest region", show_short(rate * far.share)), far.ms)
+                        }
+                        None => (phrase!("{} requests/s", show_short(rate)), ms),
+                    },
                 };
                 match gate.unit {
                     Unit::PerSecond => phrase!("{subject}, and its {limit} admits {}", per_s(supply)),

@@ -1,8 +1,8 @@
 //! The way of one call through its timeout, attempts and breaker.
 
-use super::gate::{Gate, Passage, Unit};
+use super::gate::{FarCalls, Gate, Passage, Unit};
 use super::reply::{Reply, Stall, either};
-use crate::evaluation::numbers::distance::mean_trip_ms;
+use crate::evaluation::numbers::distance::{Farthest, mean_trip_ms};
 use crate::evaluation::numbers::prelude::*;
 use crate::model::system::wait::{left_for, wait_of};
 
@@ -15,6 +15,7 @@ pub(super) struct Policy {
     pub timeout: f64,
     /// The mean round trip between regions.
     pub trip_ms: f64,
+    farthest: Option<Farthest>,
     /// The limit on all attempts together.
     deadline: f64,
     attempts: f64,
@@ -43,6 +44,7 @@ impl Default for Policy {
         Self {
             timeout: f64::INFINITY,
             trip_ms: 0.0,
+            farthest: None,
             deadline: f64::INFINITY,
             attempts: 1.0,
             budget: 1.0,
@@ -107,6 +109,7 @@ impl Policy {
         Self {
             timeout: timeout.min(deadline),
             trip_ms: mean_trip_ms(c, &[]),
+            farthest: Farthest::of(c, &[]),
             deadline,
             attempts,
             budget: retry.budget.map_or(attempts, |budget| attempts.min((1.0 + budget) * f64::from(retry.behind))),
@@ -123,13 +126,20 @@ impl Policy {
         }
     }
 
+    /// The attempts from the farthest region, where those of all regions take `mean_ms`.
+    pub fn far_calls(&self, mean_ms: f64) -> Option<FarCalls> {
+        let far = self.farthest?;
+        Some(FarCalls { share: far.share, ms: far.time(mean_ms, self.timeout)? })
+    }
+
     /// The share of the attempts that pass its gates, and the share that waits for a full pool.
-    pub fn admits(&self, per_s: f64, attempt_ms: f64, left: f64) -> (f64, f64) {
+    pub fn admits(&self, per_s: f64, attempt_ms: f64, left: f64, far: Option<FarCalls>) -> (f64, f64) {
         self.gates.iter().fold((1.0, 0.0), |(passed, queued), gate| {
-            let Passage { need, supply, share } = gate.pass(per_s * passed, attempt_ms, left, 1.0);
+            let Passage { need, supply, share, farthest } = gate.pass_calls(per_s * passed, attempt_ms, left, far);
             // The calls that wait for a pool hold their threads, unless their number is limited.
             let places = supply / gate.size * self.pending;
-            let waiting = if places.is_infinite() { 1.0 - share } else { (places / need).min(1.0 - share) };
+            let all_calls = need / farthest.map_or(1.0, |far| far.share);
+            let waiting = if places.is_infinite() { 1.0 - share } else { (places / all_calls).min(1.0 - share) };
             (passed * share, if gate.unit == Unit::Pool && share < 1.0 { waiting } else { queued })
         })
     }

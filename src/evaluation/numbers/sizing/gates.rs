@@ -4,13 +4,12 @@ use super::Subject;
 use super::cases::{Case, Cases, Kind};
 use super::measure::{Measure, number, rate};
 use super::row::{Occupancy, Relief, Resource, Row, Weight};
-use crate::evaluation::numbers::distance::{mean_trip_ms, trips_of};
+use crate::evaluation::numbers::distance::Farthest;
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::tolerance::tolerance;
-use crate::evaluation::numbers::served::{BY_CHANCE, Gate, GateKind, Unit, busy_for, losses, slots_for, spread_reads};
+use crate::evaluation::numbers::served::{BY_CHANCE, Gate, GateKind, Unit, busy_for, losses, slots_for};
 use crate::model::system::consumers::Bottleneck;
 use crate::model::system::gates::Copies;
-use crate::model::system::load::exceeds;
 use crate::text::count;
 use crate::text::number::whole_percent;
 
@@ -145,14 +144,11 @@ impl Guard<'_> {
     fn farthest_ms(&self, cases: &Cases<'_>, case: &Case) -> Option<f64> {
         let edge = self.edge.filter(|_| self.gate.unit == Unit::Pool && self.is_each())?;
         let (call, mean) = (cases.w.call_at(cases.w.network().edges[edge].call?)?, case.demand.edges[edge].1);
-        // Reads from a replica stay in their region.
-        cases.w.dataset(call.callee()?.id).is_none_or(|d| spread_reads(&d) == 0.0).then_some(())?;
         // As in the walk, only the loss of a region changes the round trips.
         let loses_region = case.world.events.iter().any(|(event, _)| event.has_region());
         let lost = if loses_region { losses(&case.world, &self.s.at).0 } else { Vec::new() };
-        let longest = trips_of(&call, &lost).iter().map(|trip| trip.p50).reduce(f64::max)?;
         let timeout = call.stated().timeout().as_ref().and_then(Or::value).map_or(f64::INFINITY, |time| time.get());
-        Some((mean - mean_trip_ms(&call, &lost) + longest).min(timeout)).filter(|ms| exceeds(*ms, mean))
+        Farthest::of(&call, &lost)?.time(mean, timeout)
     }
 
     /// Whether it has a copy on each instance that an autoscaler can start.

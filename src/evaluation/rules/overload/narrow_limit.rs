@@ -3,6 +3,7 @@
 use std::cell::OnceCell;
 
 use super::{PLANNED, counted, error_if};
+use crate::evaluation::numbers::distance::Farthest;
 use crate::evaluation::numbers::sizing::{Occupancy, sizing};
 use crate::evaluation::rules::prelude::*;
 use crate::model::system::facts::{LimiterView, answers_without};
@@ -28,8 +29,15 @@ fn strained(w: &System<'_>) -> Vec<bool> {
     all
 }
 
-/// Reports a gate that the load exceeds, and returns whether it does.
-fn compare(rule: &'static Rule, out: &mut Out<'_>, gate: &Gate, load: &Load, harms: impl FnOnce() -> bool) -> bool {
+/// Reports a gate that the load exceeds, and returns whether it does. With `far`, its time is that of those callers.
+fn compare(
+    rule: &'static Rule,
+    out: &mut Out<'_>,
+    gate: &Gate,
+    far: Option<Farthest>,
+    load: &Load,
+    harms: impl FnOnce() -> bool,
+) -> bool {
     let (each, copies) = (gate.each_per_s(), gate.copies);
     // Work that no caller waits for catches up between the peaks.
     if !load.awaited && !exceeds(load.average, each * copies.least) {
@@ -64,12 +72,17 @@ fn compare(rule: &'static Rule, out: &mut Out<'_>, gate: &Gate, load: &Load, har
                 per_s_at_least(raised),
             );
         };
+        let (place, share, shared) = match far.filter(|_| instances > 1.0) {
+            Some(far) => ("in the farthest region, ", far.share, "its instances allow".to_owned()),
+            None => ("", 1.0, shared),
+        };
         let text = format!(
-            "{} x {} are {} requests in flight, but {shared} {}. At most {passes} succeed",
-            per_s(rate),
+            "{place}{} x {} are {} requests in flight, but {shared} {}. At most {} succeed",
+            per_s(share * rate),
             show_ms(ms),
-            show_short(needed),
-            Amount::Count(gate.limit * instances)
+            show_short(share * needed),
+            Amount::Count(share * gate.limit * instances),
+            per_s(share * each * instances)
         );
         let raised = raised.ceil() as i64;
         finding
@@ -155,7 +168,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         c.limiters().filter_map(|l| l.gate()).for_each(|gate| load.pass(&gate));
         let needed = || w.stated().call().get(c.id).is_none_or(|call| !answers_without(call));
         let pools = c.pool().map(|pool| timed(w, pool)).into_iter().chain(slowed_pool(&c)).collect_vec();
-        if !pools.iter().any(|pool| compare(rule, out, pool, &load, needed))
+        if !pools.iter().any(|pool| compare(rule, out, pool, Farthest::of(&c, &[]), &load, needed))
             && pools.is_empty()
             && load.proven > 0.0
             && c.max_concurrency().origin == Origin::Stated
@@ -176,7 +189,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             let optional = w.stated().call().get(&on.id).is_some_and(answers_without);
             !protects && !optional && *l.stated().kind() != Some(LimiterKind::AdaptiveGradient)
         };
-        if !compare(rule, out, &gate, load, harms) {
+        if !compare(rule, out, &gate, None, load, harms) {
             queued(rule, out, &l, &gate);
         }
     }

@@ -14,7 +14,8 @@ impl Walk<'_> {
         let part = link.edge.from;
         let is_needed = self.model.is_needed[part] && link.edge.kind == EdgeKind::Waits && !link.policy.is_optional;
         let gate = *link.policy.gates.iter().find(|gate| gate.unit == Unit::Pool && is_needed && ms.is_finite())?;
-        let passage = gate.pass(per_s, ms, self.stations[part].running / self.model.imbalance(part), 1.0);
+        let left = self.stations[part].running / self.model.imbalance(part);
+        let passage = gate.pass_calls(per_s, ms, left, self.far_calls(edge, ms));
         let cause = Cause::Gate { gate, passage, per_s, ms, stall: None, is_moot: false };
         let lost = 1.0 - passage.share;
         exceeds(passage.need, passage.supply).then_some(Limit {

@@ -10,7 +10,7 @@ pub(crate) use demand::Demand;
 pub(super) use demand::{Rates, demand, usual_waits};
 
 use super::Served;
-use super::gate::{Gate, Passage, Unit};
+use super::gate::{FarCalls, Gate, Passage, Unit};
 use super::limit::{Cause, Limit};
 use super::model::Model;
 use super::reply::{Reply, Stall};
@@ -204,11 +204,20 @@ impl<'a> Walk<'a> {
         self.rates = rates;
     }
 
+    /// After the loss of a region, only the mean of the round trips is known.
+    fn far_calls(&self, edge: usize, mean_ms: f64) -> Option<FarCalls> {
+        self.model.links[edge].policy.far_calls(mean_ms).filter(|_| self.state.trips_ms.is_empty())
+    }
+
     /// Passes a rate through a gate, and notes what that rejects.
     fn pass(&mut self, gate: &Gate, part: usize, edge: Option<usize>, per_s: f64, ms: f64) -> Passage {
         let station = self.stations[part];
         let left = if gate.is_measured() { self.state.conditions[part].left } else { station.running };
-        let mut passage = gate.pass(per_s, ms, left / self.model.imbalance(part), self.growth(part, per_s));
+        let left = left / self.model.imbalance(part);
+        let mut passage = match edge.and_then(|edge| self.far_calls(edge, ms)) {
+            Some(far) if gate.unit == Unit::Pool => gate.pass_calls(per_s, ms, left, Some(far)),
+            _ => gate.pass(per_s, ms, left, self.growth(part, per_s)),
+        };
         if self.waits_for_slots && gate.may_queue() && passage.need <= passage.supply {
             passage.share = 1.0;
         }

@@ -186,10 +186,12 @@ impl Walk<'_> {
         } else {
             self.call(&link.policy, to, callee, traffic.per_s).attempt_ms
         };
+        let held_ms = attempt_ms.max(traffic.attempt_ms);
         let (passed, queued) = link.policy.admits(
             traffic.per_s,
-            attempt_ms.max(traffic.attempt_ms),
+            held_ms,
             self.stations[from].running / (1.0 + self.model.parts[from].imbalance),
+            self.far_calls(edge, held_ms),
         );
         if passed < 1.0 && self.first_full.is_none() {
             self.first_full = self.full_pool(edge, attempt_ms);
