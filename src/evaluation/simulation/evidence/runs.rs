@@ -1,6 +1,6 @@
 //! The runs that decide one fault for a verdict. Their results are cached, because most edits change no model.
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use dsbench_simulation::{Ended, Log, run_or_cut};
 
@@ -43,12 +43,24 @@ pub(super) struct Subject {
 struct Cached {
     subject: Subject,
     plan: Planned,
-    has_reasons: bool,
     sharing: u64,
-    result: (Option<Outcome>, u64),
+    done: Done,
 }
 
-static CACHE: Mutex<Vec<Cached>> = Mutex::new(Vec::new());
+/// The finished runs of a fault.
+#[derive(Clone)]
+struct Done {
+    /// None beyond the bound.
+    outcome: Option<Outcome>,
+    events: u64,
+    /// False for a recovery whose decisive protection has not been looked for.
+    has_reasons: bool,
+}
+
+fn cache() -> MutexGuard<'static, Vec<Cached>> {
+    static CACHE: Mutex<Vec<Cached>> = Mutex::new(Vec::new());
+    CACHE.lock().unwrap_or_else(PoisonError::into_inner)
+}
 
 impl Subject {
     pub fn new(w: &System<'_>, design: Design) -> Self {
@@ -68,27 +80,50 @@ impl Subject {
         if w.simulates == Simulates::Never {
             return None;
         }
-        let cache = || CACHE.lock().unwrap_or_else(PoisonError::into_inner);
         // The results within a key press are shown, and so need their reasons.
         let needs_reasons = w.simulates == Simulates::Fully || w.defers_searches;
-        let fits = |known: &&Cached| {
+        let known = self.cached(w, plan);
+        if let Some(done) = known.as_ref().filter(|done| done.has_reasons || !needs_reasons) {
+            return Some((done.outcome.clone(), done.events));
+        }
+        if w.simulates == Simulates::IfCached {
+            return None;
+        }
+        // A fix is tried without reasons first. Once it is applied, only they are missing.
+        let mut done = known.unwrap_or_else(|| self.run(w, plan));
+        if needs_reasons && let Some(Outcome::Recovers(_, thanks_to)) = &mut done.outcome {
+            *thanks_to = Runner::new(w, &plan.fault).decisive_protection(&self.design, plan);
+            done.has_reasons = true;
+        }
+        self.remember(w, plan, done.clone());
+        Some((done.outcome, done.events))
+    }
+
+    fn run(&self, w: &System<'_>, plan: &Planned) -> Done {
+        let mut runner = Runner::new(w, &plan.fault);
+        let outcome = runner.outcome(self, plan).or_else(|| runner.unconfirmed.take().map(Outcome::Unconfirmed));
+        let has_reasons = !matches!(outcome, Some(Outcome::Recovers(..)));
+        Done { outcome, events: runner.events, has_reasons }
+    }
+
+    /// Of several results, one with reasons comes first.
+    fn cached(&self, w: &System<'_>, plan: &Planned) -> Option<Done> {
+        let mut found = None;
+        for known in cache().iter().rev() {
             let is_same =
                 known.plan == *plan && known.subject.design == self.design && known.subject.harsh == self.harsh;
             // With the result of another share of the budget, a verdict would depend on which thread came first.
-            is_same && known.sharing == w.sharing && (known.has_reasons || !needs_reasons)
-        };
-        let known = cache().iter().rfind(fits).map(|known| known.result.clone());
-        if known.is_some() || w.simulates == Simulates::IfCached {
-            return known;
+            if is_same && known.sharing == w.sharing {
+                found = Some(known.done.clone());
+                if known.done.has_reasons {
+                    break;
+                }
+            }
         }
-        let mut runner = Runner::new(w, &plan.fault);
-        let mut outcome = runner.outcome(self, plan).or_else(|| runner.unconfirmed.take().map(Outcome::Unconfirmed));
-        let (events, mut has_reasons) = (runner.events, true);
-        if let Some(Outcome::Recovers(_, thanks_to)) = &mut outcome {
-            *thanks_to =
-                needs_reasons.then(|| Runner::new(w, &plan.fault).decisive_protection(&self.design, plan)).flatten();
-            has_reasons = needs_reasons;
-        }
+        found
+    }
+
+    fn remember(&self, w: &System<'_>, plan: &Planned, done: Done) {
         let subject = Self { design: Arc::clone(&self.design), harsh: self.harsh.clone() };
         let mut cache = cache();
         let is_alike = |known: &Cached| (known.sharing > 1) == (w.sharing > 1);
@@ -97,14 +132,7 @@ impl Subject {
         {
             cache.remove(oldest);
         }
-        cache.push(Cached {
-            subject,
-            plan: plan.clone(),
-            has_reasons,
-            sharing: w.sharing,
-            result: (outcome.clone(), events),
-        });
-        Some((outcome, events))
+        cache.push(Cached { subject, plan: plan.clone(), sharing: w.sharing, done });
     }
 }
 
@@ -248,4 +276,37 @@ impl Run {
 pub(crate) fn rehearse(w: &System<'_>, fault: &Fault) -> Option<(Timeline, bool)> {
     let run = Runner::new(w, fault).small(&Design::new(w).ok()?, 1.0)?;
     Some((run.timeline(), run.recovers))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::evidence;
+    use super::*;
+
+    fn protections_named(system: &System<'_>) -> Vec<String> {
+        let mut all = Vec::new();
+        for tried in &evidence(system).faults {
+            if let Outcome::Recovers(_, Some(protection)) = &tried.outcome {
+                all.push(protection.clone());
+            }
+        }
+        all
+    }
+
+    #[test]
+    fn a_cached_recovery_gets_its_reason_once_that_is_needed() {
+        // The cache is shared by all tests, so no other has this rate.
+        let text = "schema = 6
+            workload.pages = { entry_service = 'web', rate_peak = '61.5/s' }
+            service.web.role = 'client'
+            service.db = { replicas = 1, capacity = '100/s', service_time.mean = '20ms' }
+            queue.db = { on = 'db', kind = 'in_memory', bound = 20 }
+            call.read = { from = 'web', to = 'db', timeout = '1s', attempts = 2, retry_on = ['timeout', 'unavailable'] }";
+        let brief = crate::model::brief::read(text).unwrap();
+        let named = |simulates| protections_named(&System::new(&brief).simulating(simulates));
+        assert!(named(Simulates::WithoutReasons).is_empty());
+        let reasons = named(Simulates::Fully);
+        assert_eq!(reasons.first().map(String::as_str), Some("the short queue of db"));
+        assert_eq!(named(Simulates::IfCached), reasons);
+    }
 }
