@@ -17,8 +17,10 @@ pub fn dangling(brief: &Brief, reference: &Reference) -> Option<(String, Option<
     let target = reference.target.as_str();
     match reference.kinds {
         // A round trip can lead to clients, or to a region that a plan may choose.
-        ["zone"] if reference.path.starts_with("topology.rtt") && target.strip_suffix("/*").is_some_and(is_place) => {
-            None
+        // The table of places is read on first use, so the brief's own zones come first.
+        ["zone"] if reference.path.starts_with("topology.rtt") => {
+            let problem = zone(brief, target)?;
+            (!target.strip_suffix("/*").is_some_and(is_place)).then_some(problem)
         }
         ["zone"] => zone(brief, target),
         // Clients and residency rules can name a known place in which nothing runs.
