@@ -6,7 +6,7 @@ use std::collections::hash_map::Entry;
 use foldhash::HashMap;
 
 use super::agenda::{Event, part};
-use super::guards::{NO_CLIENT, Permit};
+use super::guards::{NO_CLIENT, Permit, Sender};
 use super::log::Counts;
 use super::model::{Call, Dependency, Failure, Guards, NEVER, Time};
 use super::policies::{self, Meter};
@@ -28,16 +28,23 @@ pub(super) struct OpenCall {
     parent: Handle,
     /// The present attempt, without its hedged requests.
     primary: Handle,
-    pub call: u32,
-    pub client: u32,
+    call: u32,
+    client: u32,
     workload: u32,
     traits: u32,
     /// The number of the present attempt, from 1.
-    pub attempt: u32,
+    attempt: u32,
     in_flight: u32,
     hedges: u32,
     /// The cache key that its answer fills.
     fills: Option<u32>,
+}
+
+impl OpenCall {
+    #[inline(always)]
+    fn sender(&self) -> Sender {
+        Sender { call: self.call, client: self.client, attempt: self.attempt }
+    }
 }
 
 pub(super) struct CallState<'a> {
@@ -248,7 +255,7 @@ impl Engine<'_> {
         let replica = self.balance(call.to, open.traits);
         let permit = match open.client {
             NO_CLIENT => Permit { replica, epoch: 0, waits: false },
-            _ => self.permit(&open, replica)?,
+            _ => self.permit(open.sender(), replica)?,
         };
         let timeout = now + call.timeout;
         let attempt = self.jobs.insert(Job {
@@ -359,7 +366,7 @@ impl Engine<'_> {
         self.open_calls[slot].in_flight -= 1;
         let open = self.open_calls[slot];
         if open.client != NO_CLIENT {
-            self.return_permit(&open, attempt, Some(outcome));
+            self.return_permit(open.sender(), attempt, Some(outcome));
         }
         let Err(failure) = outcome else { return self.end(slot, true) };
         let c = &mut self.calls[open.call as usize];
@@ -373,7 +380,7 @@ impl Engine<'_> {
         }
         let delay = call.backoff.delay(open.attempt, open.delay, &mut self.random);
         let is_too_late = self.now + delay + call.deadline.min_remaining >= open.deadline;
-        if is_too_late || open.client != NO_CLIENT && !self.take_retry(&open) {
+        if is_too_late || open.client != NO_CLIENT && !self.take_retry(open.sender()) {
             return self.end(slot, false);
         }
         let open = &mut self.open_calls[slot];
@@ -425,11 +432,11 @@ impl Engine<'_> {
     fn close(&mut self, slot: u32) {
         let open = self.open_calls[slot];
         if open.in_flight > 0 {
-            self.withdraw(&open, open.primary);
+            self.withdraw(open.sender(), open.primary);
             while open.hedges > 0
                 && let Some(attempt) = self.hedged.of(slot).pop()
             {
-                self.withdraw(&open, attempt);
+                self.withdraw(open.sender(), attempt);
             }
         }
         if open.attempt > 1 && open.client != NO_CLIENT {
@@ -438,12 +445,12 @@ impl Engine<'_> {
         self.open_calls.remove(slot);
     }
 
-    fn withdraw(&mut self, open: &OpenCall, attempt: Handle) {
+    fn withdraw(&mut self, sender: Sender, attempt: Handle) {
         if waiter(&self.jobs, attempt).is_some() {
             let job = self.jobs[attempt.slot];
             self.abandon(attempt);
-            if open.client != NO_CLIENT {
-                self.return_permit(open, &job, None);
+            if sender.client != NO_CLIENT {
+                self.return_permit(sender, &job, None);
             }
         }
     }

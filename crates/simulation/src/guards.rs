@@ -2,7 +2,8 @@
 
 use std::collections::VecDeque;
 
-use super::call::OpenCall;
+use foldhash::HashMap;
+
 use super::model::{Failure, Guards, Time};
 use super::policies::{self, BreakerState, BudgetState, Meter, Throttle};
 use super::slab::Handle;
@@ -14,6 +15,15 @@ pub(super) const NO_CLIENT: u32 = u32::MAX;
 
 /// The hosts that a client tries before it gives up, which bounds the time of one attempt in a large fleet.
 const HOSTS_TRIED: u32 = 32;
+
+/// The part of an open call that its guards need. It fits in registers, while a copy of the whole call stalls the processor.
+#[derive(Clone, Copy)]
+pub(super) struct Sender {
+    pub call: u32,
+    pub client: u32,
+    /// The number of the present attempt, from 1.
+    pub attempt: u32,
+}
 
 #[derive(Default)]
 pub(super) struct Client {
@@ -38,6 +48,9 @@ pub(super) struct Host {
     ejected_until: Time,
 }
 
+/// By client and replica.
+pub(super) type Hosts = HashMap<(u32, u32), Host>;
+
 /// The permission to send an attempt.
 pub(super) struct Permit {
     pub replica: u32,
@@ -48,6 +61,27 @@ pub(super) struct Permit {
 
 fn watches_hosts(guards: &Guards) -> bool {
     guards.ejection.is_some() || guards.breaker.is_some_and(|breaker| breaker.per_host)
+}
+
+impl Client {
+    /// The epoch of an attempt, unless its host is ejected or its breaker is open.
+    #[inline(always)]
+    fn pass(&mut self, guards: &Guards, hosts: &mut Hosts, host: (u32, u32), now: Time) -> Option<u32> {
+        let mut breaker = &mut self.breaker;
+        if watches_hosts(guards) {
+            let host = hosts.entry(host).or_default();
+            if now < host.ejected_until {
+                return None;
+            }
+            if guards.breaker.is_some_and(|policy| policy.per_host) {
+                breaker = &mut host.breaker;
+            }
+        }
+        match &guards.breaker {
+            Some(policy) => breaker.pass(policy, now),
+            None => Some(0),
+        }
+    }
 }
 
 impl Engine<'_> {
@@ -66,8 +100,8 @@ impl Engine<'_> {
     }
 
     /// Applies the guards to an attempt for a replica; None if one of them stops it.
-    pub(super) fn permit(&mut self, open: &OpenCall, replica: u32) -> Option<Permit> {
-        let (c, client) = (&mut self.calls[open.call as usize], &mut self.clients[open.client as usize]);
+    pub(super) fn permit(&mut self, sender: Sender, replica: u32) -> Option<Permit> {
+        let (c, client) = (&mut self.calls[sender.call as usize], &mut self.clients[sender.client as usize]);
         let guards = &c.model.guards;
         let waits = client.in_flight >= c.places;
         let unanswered = client.in_flight + client.waiting;
@@ -78,27 +112,22 @@ impl Engine<'_> {
             c.counts.rejected += 1;
             return None;
         }
-        let rotation = &self.stations[c.model.to].rotation;
-        let n = rotation.len() as u32;
-        let mut pass = |replica: u32| {
-            let mut breaker = &mut client.breaker;
-            if watches_hosts(guards) {
-                let host = self.hosts.entry((open.client, replica)).or_default();
-                if self.now < host.ejected_until {
-                    return None;
-                }
-                if guards.breaker.is_some_and(|policy| policy.per_host) {
-                    breaker = &mut host.breaker;
-                }
-            }
-            let epoch = guards.breaker.as_ref().map_or(Some(0), |policy| breaker.pass(policy, self.now))?;
-            Some(Permit { replica, epoch, waits })
-        };
-        let permit = pass(replica).or_else(|| {
+        let mut permit = None;
+        if let Some(epoch) = client.pass(guards, &mut self.hosts, (sender.client, replica), self.now) {
+            permit = Some(Permit { replica, epoch, waits });
+        } else {
+            let rotation = &self.stations[c.model.to].rotation;
+            let n = rotation.len() as u32;
             let others = if watches_hosts(guards) && n > 1 { n.min(HOSTS_TRIED) } else { 0 };
             let start = self.random.below(n);
-            (0..others).find_map(|i| pass(rotation[((start + i) % n) as usize]))
-        });
+            for i in 0..others {
+                let replica = rotation[((start + i) % n) as usize];
+                if let Some(epoch) = client.pass(guards, &mut self.hosts, (sender.client, replica), self.now) {
+                    permit = Some(Permit { replica, epoch, waits });
+                    break;
+                }
+            }
+        }
         match permit {
             Some(_) if waits => {
                 client.waiting += 1;
@@ -122,19 +151,19 @@ impl Engine<'_> {
     }
 
     /// Tells the guards that an attempt has ended; without an outcome it was withdrawn.
-    pub(super) fn return_permit(&mut self, open: &OpenCall, attempt: &Job, outcome: Option<Outcome>) {
-        let (c, client) = (&mut self.calls[open.call as usize], &mut self.clients[open.client as usize]);
+    pub(super) fn return_permit(&mut self, sender: Sender, attempt: &Job, outcome: Option<Outcome>) {
+        let (c, client) = (&mut self.calls[sender.call as usize], &mut self.clients[sender.client as usize]);
         let (guards, now, failed) = (&c.model.guards, self.now, outcome.map(|outcome| outcome.is_err()));
         policies::leave(&guards.gates, &mut client.meters, &mut c.meters);
         if outcome == Some(Ok(())) {
             client.throttle.note_accept();
             if let Some(budget) = &guards.budget {
-                client.budget.note_success(budget, open.attempt > 1);
+                client.budget.note_success(budget, sender.attempt > 1);
             }
         }
         let mut breaker = &mut client.breaker;
         if watches_hosts(guards) {
-            let host = self.hosts.entry((open.client, attempt.replica)).or_default();
+            let host = self.hosts.entry((sender.client, attempt.replica)).or_default();
             if let Some(policy) = guards.ejection.filter(|_| now >= host.ejected_until) {
                 match outcome {
                     Some(Ok(())) => host.errors = 0,
@@ -174,10 +203,12 @@ impl Engine<'_> {
     }
 
     /// Charges a retry to the limits of its client, if they allow it.
-    pub(super) fn take_retry(&mut self, open: &OpenCall) -> bool {
-        let (guards, client) = (&self.calls[open.call as usize].model.guards, &mut self.clients[open.client as usize]);
+    #[inline]
+    pub(super) fn take_retry(&mut self, sender: Sender) -> bool {
+        let (guards, client) =
+            (&self.calls[sender.call as usize].model.guards, &mut self.clients[sender.client as usize]);
         // A call that is retrying already keeps its place among the concurrent retries.
-        let is_new = open.attempt == 1;
+        let is_new = sender.attempt == 1;
         let allowed = !(is_new && guards.max_retries.is_some_and(|most| client.retries >= most))
             && guards.budget.as_ref().is_none_or(|budget| client.budget.take(budget, self.now));
         client.retries += u32::from(allowed && is_new);

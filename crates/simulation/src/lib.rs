@@ -19,14 +19,12 @@ mod station;
 
 use std::collections::VecDeque;
 
-use foldhash::HashMap;
-
 use agenda::{Agenda, Event, part};
 use arrivals::Source;
 use cache::CacheState;
 use call::{CallState, OpenCall};
 pub use ending::GROWING_SECONDS;
-use guards::{Client, Host};
+use guards::{Client, Hosts};
 pub use log::{Counts, Log, StationLog, Tally};
 use model::{Effect, Failure, Model, NEVER, Plan, SECOND, Time};
 use random::{Random, Shape};
@@ -78,7 +76,7 @@ struct Engine<'a> {
     calls: Vec<CallState<'a>>,
     caches: Vec<CacheState<'a>>,
     clients: Vec<Client>,
-    hosts: HashMap<(u32, u32), Host>,
+    hosts: Hosts,
     jobs: Slab<Job>,
     open_calls: Slab<OpenCall>,
     /// The open calls of each cancellable job.
@@ -177,7 +175,7 @@ impl<'a> Engine<'a> {
             caches: model.caches.iter().map(|cache| CacheState::new(cache, &mut random)).collect(),
             random,
             clients: Vec::new(),
-            hosts: HashMap::default(),
+            hosts: Hosts::default(),
             jobs: Slab::new(),
             open_calls: Slab::new(),
             children: Lists::default(),

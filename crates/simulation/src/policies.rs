@@ -130,6 +130,7 @@ pub(super) fn meters(gates: &[Gate]) -> Vec<Meter> {
 }
 
 /// Takes a place in every gate or in none.
+#[inline(always)]
 pub(super) fn enter(gates: &[Gate], own: &mut [Meter], shared: &mut [Meter], now: Time) -> Result<(), Failure> {
     for (i, gate) in gates.iter().enumerate() {
         let meter = if gate.shared { &mut shared[i] } else { &mut own[i] };
