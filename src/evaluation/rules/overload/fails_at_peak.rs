@@ -1,6 +1,6 @@
 //! OVL-24: requests fail at the peak load in a simulation without any fault.
 
-use super::simulated::{is_explained, worded};
+use super::simulated::{is_explained, overload_at_peak, with_changes, worded};
 use crate::evaluation::rules::prelude::*;
 use crate::evaluation::simulation::Fault;
 use crate::evaluation::simulation::evidence::{Outcome, evidence};
@@ -20,6 +20,11 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     };
     let Some(at) = collapse.parts.first().filter(|_| !is_explained(rule, w, out, collapse, grade)) else { return };
     out.report_at(super::error_if(grade == Grade::Error), rule, &[at], out.trace(), |finding| {
-        worded(finding, w, &phrase!("in a simulation, the system {result}"), &Fault::none(), collapse)
+        let Some(harm) = overload_at_peak(w, &[*at]) else {
+            return worded(finding, w, &phrase!("in a simulation, the system {result}"), &Fault::none(), collapse);
+        };
+        // The run only confirms the arithmetic, so this gives the figures of the goal and of the tables.
+        with_changes(finding.says(harm.text).because(harm.field), w, &Fault::none(), collapse)
+            .advise("add capacity for that load")
     });
 }

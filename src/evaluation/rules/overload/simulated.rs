@@ -1,6 +1,6 @@
 //! The finding of a failed simulation, for the rules that report one.
 
-use crate::evaluation::numbers::served::{World, healthy};
+use crate::evaluation::numbers::served::{Harm, World, healthy};
 use crate::evaluation::rules::merge::Located;
 use crate::evaluation::rules::prelude::*;
 use crate::evaluation::simulation::Fault;
@@ -9,7 +9,7 @@ use crate::evaluation::simulation::evidence::Collapse;
 /// Whether another rule on load or timeouts reports one of the parts of a collapse, with this grade or worse.
 pub(super) fn is_explained(rule: &Rule, w: &System<'_>, out: &Out<'_>, collapse: &Collapse, grade: Grade) -> bool {
     // PRM-04 runs later, and a warning of a narrow margin would hide its error.
-    if grade == Grade::Warning && is_overloaded_at_peak(w, collapse) {
+    if grade == Grade::Warning && overload_at_peak(w, &collapse.parts).is_some() {
         return true;
     }
     // A service stands for its calls, queues, limits and caches.
@@ -40,21 +40,29 @@ pub(super) fn is_explained(rule: &Rule, w: &System<'_>, out: &Out<'_>, collapse:
     out.so_far(rule).any(|f| is_enough(f) && is_cause(f.rule()) && f.at().iter().any(is_about))
 }
 
-fn is_overloaded_at_peak(w: &System<'_>, collapse: &Collapse) -> bool {
+/// The overload of one of these parts that arithmetic alone proves.
+pub(super) fn overload_at_peak(w: &System<'_>, parts: &[FieldRef]) -> Option<Harm> {
     for limit in healthy(w).limits.iter().filter(|limit| limit.is_overload() && limit.is_needed) {
-        if collapse.parts.contains(&w.network().parts[limit.part]) && limit.harm(w, &World::default()).trace.is_proven()
-        {
-            return true;
+        if parts.contains(&w.network().parts[limit.part]) {
+            let harm = limit.harm(w, &World::default());
+            if harm.trace.is_proven() {
+                return Some(harm);
+            }
         }
     }
-    false
+    None
 }
 
 /// Adds the cause to a sentence on the result, and the changes that may help.
 pub(super) fn worded(finding: Finding, w: &System<'_>, result: &Phrase, fault: &Fault, collapse: &Collapse) -> Finding {
     let finding = finding.says(phrase!("{result}. {}", collapse.cause.without_full_stop()));
-    let changes = collapse.changes(w, fault).into_iter();
-    let finding = changes
-        .fold(finding, |finding, (weight, words, edits)| finding.fix(weight, phrase!("change to {words}"), edits));
-    finding.advise("run `dsbench simulate` for the highest load that works, and for other changes")
+    with_changes(finding, w, fault, collapse)
+        .advise("run `dsbench simulate` for the highest load that works, and for other changes")
+}
+
+pub(super) fn with_changes(mut finding: Finding, w: &System<'_>, fault: &Fault, collapse: &Collapse) -> Finding {
+    for (weight, words, edits) in collapse.changes(w, fault) {
+        finding = finding.fix(weight, phrase!("change to {words}"), edits);
+    }
+    finding
 }
