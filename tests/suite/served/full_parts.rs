@@ -235,3 +235,36 @@ fn an_overload_comes_before_the_threads_of_the_same_part_also_if_it_may_degrade(
         assert!(state == "broken" && evidence.contains("167% of its capacity"), "{evidence}");
     }
 }
+
+/// `back` is overloaded, and `log` can lose writes, which has nothing to do with that.
+fn with_two_flaws(store: &str, more: &str) -> String {
+    let log = "dataset.log = { product = 'postgresql', replication.n = 3, rpo = '0s' }
+        call.log = { from = 'api', to = 'log', timeout = '300ms', attempts = 1 }";
+    format!("{}\n{log}\n{more}", with_back(store, 500))
+}
+
+#[test]
+fn a_fix_is_not_blamed_for_an_overload_that_was_there_before() {
+    let waiver = "[[waiver]]
+        finding = 'OVL-24/dataset.back'
+        justification = 'The launch is in spring, and the store is enlarged before it.'
+        approver = 'platform'
+        granted = 2026-11-01
+        expires = 2027-03-01";
+    for store in STORES {
+        for more in ["", waiver] {
+            let report = json(&["check", "--all", "--design"], &with_two_flaws(store, more)).to_string();
+            assert!(report.contains("dataset.log.replication"), "{report}");
+            assert!(!report.contains("a part cannot serve the peak load"), "{store}, {more}: {report}");
+        }
+    }
+}
+
+#[test]
+fn an_overloaded_store_has_the_rates_of_its_row() {
+    for store in STORES {
+        let (grade, text) = finding(&with_back(store, 500), "OVL-24/dataset.back").unwrap();
+        assert!(grade == "error" && text.contains("600/s") && text.contains("500/s"), "{text}");
+        assert!(!text.contains("simulation"), "{text}");
+    }
+}

@@ -12,7 +12,7 @@ use std::sync::OnceLock;
 use super::keys::{FindingSummaries, FindingSummary, Ids};
 use super::out::Finding;
 use super::rule::Rule;
-use super::{CONTRADICTED, Fix, Grade, Listed, Report, Touches, disproves};
+use super::{CONTRADICTED, Fix, Grade, Listed, Report, Topic, Touches, disproves};
 use crate::evaluation::numbers::Figure;
 use crate::evaluation::simulation::evidence::evidence;
 use crate::model::brief::{Brief, Date, Edit};
@@ -20,7 +20,7 @@ use crate::model::system::System;
 use crate::model::system::resolved::Simulates;
 use crate::order::Order;
 use standing::Standing;
-use variant::{Method, try_change};
+use variant::{Judged, Method, try_change};
 
 use crate::collect::CollectVec;
 
@@ -43,6 +43,7 @@ pub struct Trial<'a> {
     /// The number of problems whose fixes are simulated.
     simulated: OnceLock<usize>,
     standing: OnceLock<Standing>,
+    hidden: OnceLock<Vec<FindingSummary>>,
 }
 
 /// The results of a brief with the edits of a fix.
@@ -95,7 +96,15 @@ pub fn new_errors<'k>(
 impl<'a> Trial<'a> {
     /// `before` holds the findings of the unchanged brief.
     pub fn new(brief: &'a Brief, before: &'a FindingSummaries, today: Option<Date>) -> Self {
-        Self { brief, today, before, is_hurried: false, simulated: OnceLock::new(), standing: OnceLock::new() }
+        Self {
+            brief,
+            today,
+            before,
+            is_hurried: false,
+            simulated: OnceLock::new(),
+            standing: OnceLock::new(),
+            hidden: OnceLock::new(),
+        }
     }
 
     /// Takes the results of the unchanged brief from its system, which spares calculating them again.
@@ -147,6 +156,19 @@ impl<'a> Trial<'a> {
         after.loss_since(before)
     }
 
+    /// The findings of the unchanged brief that appear only without a simulation, because a failed run reports their cause.
+    fn hidden_by_runs(&self) -> &[FindingSummary] {
+        self.hidden.get_or_init(|| {
+            let mut all = self.before.open.iter().chain(self.before.waived.iter().map(|(key, _)| key));
+            if !all.any(|key| key.rule.topic == Topic::NoRecovery) {
+                return Vec::new();
+            }
+            let shown: Ids<'_> = self.before.open.iter().map(FindingSummary::id).collect();
+            let plain = Judged::new(self.brief, Method::new(self.today, Simulates::Never).with_samples());
+            plain.findings().open.iter().filter(|key| !shown.contains(&key.id())).cloned().collect_vec()
+        })
+    }
+
     fn judge(&self, finding: &FindingSummary, edits: &[Edit], changed: &After) -> Outcome {
         let mut after = Cow::Borrowed(&changed.findings);
         if changed.is_pending {
@@ -157,6 +179,12 @@ impl<'a> Trial<'a> {
             }
             // Arithmetic alone would bring back the errors that the simulation has refuted.
             after.to_mut().open.retain(|k| !k.rule.topic.is_simulated() || k.id() == finding.id());
+            // Nor does a fix cause what a run has reported under another rule. For that finding itself, it is the harm going on.
+            if finding.rule.topic != Topic::NoRecovery {
+                for hidden in self.hidden_by_runs() {
+                    after.to_mut().open.retain(|k| k.id() != hidden.id() || k.grade() < hidden.grade());
+                }
+            }
         }
         if let Some(error) = new_errors(self.before, &after, finding.rule, edits).first() {
             Outcome::Harms(Some(error.rule))
@@ -257,7 +285,9 @@ impl<'a> Trial<'a> {
 }
 
 fn summaries(report: &Report) -> FindingSummaries {
-    FindingSummaries { open: report.open.iter().map(FindingSummary::of).collect_vec(), waived: Vec::new() }
+    let open = report.open.iter().map(FindingSummary::of).collect_vec();
+    let waived = report.waived.iter().map(|(finding, row)| (FindingSummary::of(finding), *row)).collect_vec();
+    FindingSummaries { open, waived }
 }
 
 /// The first fix that can be offered for a finding of a report.
