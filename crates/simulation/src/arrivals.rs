@@ -11,6 +11,9 @@ use super::station::{Caller, Job};
 /// Without any pause, a client whose requests fail at once would stop the clock.
 const LEAST_THINK: Time = SECOND / 1000;
 
+/// The longest delay of a client before its next attempt.
+const CLIENT_BACKOFF: Time = SECOND / 10;
+
 /// The arrivals of a workload.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Source {
@@ -61,7 +64,7 @@ impl Engine<'_> {
     }
 
     #[inline(always)]
-    fn request(&mut self, index: u32) -> Handle {
+    fn request(&mut self, index: u32) {
         let (workload, now) = (&self.model.workloads[index as usize], self.now);
         let traits = self.random.bits();
         let caller = if workload.measured { Caller::User } else { Caller::Broker };
@@ -71,8 +74,25 @@ impl Engine<'_> {
         }
         let replica = self.balance(workload.entry, traits);
         let job = self.jobs.insert(Job::new(caller, replica, index, traits, now));
+        // Without a retry, a late answer fails an open request when it comes, which saves an event.
+        if workload.deadline < NEVER && (workload.closed.is_some() || workload.attempts > 1) {
+            self.agenda.push(now + workload.deadline + 1, Event::Impatience, job);
+        }
         self.deliver(job, true);
-        job
+    }
+
+    /// Sends a request again after a short, random delay.
+    #[inline(never)]
+    fn repeat(&mut self, failed: &Job) {
+        let workload = &self.model.workloads[failed.workload as usize];
+        let at = self.now + span(self.random.unit() * CLIENT_BACKOFF as f64);
+        let replica = self.balance(workload.entry, failed.traits);
+        let again = Job::new(Caller::User, replica, failed.workload, failed.traits, at);
+        let job = self.jobs.insert(Job { arrival: failed.arrival, mark: failed.mark + 1, ..again });
+        self.agenda.push(at, Event::Redelivery, job);
+        if workload.deadline < NEVER {
+            self.agenda.push(at + workload.deadline + 1, Event::Impatience, job);
+        }
     }
 
     fn think(&mut self, workload: u32, closed: Closed) {
@@ -87,10 +107,7 @@ impl Engine<'_> {
             source.clients -= 1;
             return;
         }
-        let (job, deadline) = (self.request(workload), self.model.workloads[workload as usize].deadline);
-        if deadline < NEVER {
-            self.agenda.push(self.now + deadline + 1, Event::Impatience, job);
-        }
+        self.request(workload);
     }
 
     /// The client of a request gives up if it still waits.
@@ -112,17 +129,21 @@ impl Engine<'_> {
     #[inline(always)]
     pub(super) fn end_request(&mut self, job: &Job, succeeded: bool) {
         let workload = &self.model.workloads[job.workload as usize];
+        let is_good = succeeded && self.now - job.since <= workload.deadline;
+        if !is_good && job.mark + 1 < workload.attempts {
+            return self.repeat(job);
+        }
         if let Some(closed) = workload.closed {
             self.think(job.workload, closed);
         }
-        if job.since >= self.end {
+        if job.arrival >= self.end {
             return;
         }
         self.unanswered -= 1;
         self.log.ended += 1;
-        if succeeded && self.now - job.since <= workload.deadline {
-            self.response_time += u128::from(self.now - job.since);
-            self.count(job.since, |tally| tally.good += 1);
+        if is_good {
+            self.response_time += u128::from(self.now - job.arrival);
+            self.count(job.arrival, |tally| tally.good += 1);
         }
     }
 

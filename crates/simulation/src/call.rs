@@ -262,6 +262,7 @@ impl Engine<'_> {
             deadline: if call.deadline.propagates { timeout.min(open.deadline) } else { NEVER },
             mark: permit.epoch,
             cancellable: call.cancels,
+            work: call.work as f32,
             ..Job::new(Caller::Call(slot), permit.replica, open.workload, open.traits, now)
         });
         self.open_calls[slot].in_flight += 1;

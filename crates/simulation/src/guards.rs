@@ -31,13 +31,39 @@ pub(super) struct Client {
     breaker: BreakerState,
     throttle: Throttle,
     meters: Vec<Meter>,
-    in_flight: u32,
-    /// Attempts that wait for a place in the pool; may hold handles of attempts that have ended.
-    pending: VecDeque<Handle>,
-    waiting: u32,
+    /// Its place in [`Pools`].
+    pool: usize,
     retries: u32,
     /// The ends of its present ejections, in order.
     ejections: VecDeque<Time>,
+}
+
+/// The attempts of one client, for one call or for those that share a pool.
+#[derive(Default)]
+struct Attempts {
+    in_flight: u32,
+    /// Those that wait for a place in the pool; may hold handles of attempts that have ended.
+    pending: VecDeque<Handle>,
+    waiting: u32,
+}
+
+#[derive(Default)]
+pub(super) struct Pools {
+    all: Vec<Attempts>,
+    /// By the number of a shared pool and that of a client.
+    shared: HashMap<(u32, u32), usize>,
+}
+
+impl Pools {
+    /// The pool of a new client of a call.
+    fn of(&mut self, shared: Option<u32>, client: u32) -> usize {
+        let next = self.all.len();
+        let place = shared.map_or(next, |shared| *self.shared.entry((shared, client)).or_insert(next));
+        if place == next {
+            self.all.push(Attempts::default());
+        }
+        place
+    }
 }
 
 /// The view that one client has of one replica.
@@ -89,8 +115,10 @@ impl Engine<'_> {
     pub(super) fn draw_client(&mut self, call: usize) -> u32 {
         let c = &mut self.calls[call];
         let guards = &c.model.guards;
-        let client = *c.clients.entry(self.random.below(c.running)).or_insert_with(|| {
-            self.clients.push(Client { meters: policies::meters(&guards.gates), ..Client::default() });
+        let number = self.random.below(c.running);
+        let client = *c.clients.entry(number).or_insert_with(|| {
+            let pool = self.pools.of(c.model.shared_pool, number);
+            self.clients.push(Client { meters: policies::meters(&guards.gates), pool, ..Client::default() });
             self.clients.len() as u32 - 1
         });
         if let Some(budget) = &guards.budget {
@@ -103,10 +131,11 @@ impl Engine<'_> {
     pub(super) fn permit(&mut self, sender: Sender, replica: u32) -> Option<Permit> {
         let (c, client) = (&mut self.calls[sender.call as usize], &mut self.clients[sender.client as usize]);
         let guards = &c.model.guards;
-        let waits = client.in_flight >= c.places;
-        let unanswered = client.in_flight + client.waiting;
+        let own = &mut self.pools.all[client.pool];
+        let waits = own.in_flight >= c.places;
+        let unanswered = own.in_flight + own.waiting;
         if guards.throttle.is_some_and(|k| self.random.chance(client.throttle.rejection(k, self.now, unanswered)))
-            || waits && guards.pool.is_some_and(|pool| client.waiting >= pool.pending)
+            || waits && guards.pool.is_some_and(|pool| own.waiting >= pool.pending)
             || policies::enter(&guards.gates, &mut client.meters, &mut c.meters, self.now).is_err()
         {
             c.counts.rejected += 1;
@@ -130,10 +159,10 @@ impl Engine<'_> {
         }
         match permit {
             Some(_) if waits => {
-                client.waiting += 1;
+                own.waiting += 1;
                 c.counts.pooled += 1;
             }
-            Some(_) => client.in_flight += 1,
+            Some(_) => own.in_flight += 1,
             None => {
                 c.counts.stopped += 1;
                 policies::leave(&guards.gates, &mut client.meters, &mut c.meters);
@@ -143,11 +172,11 @@ impl Engine<'_> {
     }
 
     pub(super) fn wait_for_pool(&mut self, client: u32, attempt: Handle) {
-        let client = &mut self.clients[client as usize];
-        if client.pending.len() > 2 * client.waiting as usize + 64 {
-            client.pending.retain(|pending| self.jobs.holds(*pending));
+        let own = &mut self.pools.all[self.clients[client as usize].pool];
+        if own.pending.len() > 2 * own.waiting as usize + 64 {
+            own.pending.retain(|pending| self.jobs.holds(*pending));
         }
-        client.pending.push_back(attempt);
+        own.pending.push_back(attempt);
     }
 
     /// Tells the guards that an attempt has ended; without an outcome it was withdrawn.
@@ -185,20 +214,21 @@ impl Engine<'_> {
         if let Some(policy) = &guards.breaker {
             breaker.note(policy, now, attempt.mark, failed);
         }
+        let own = &mut self.pools.all[client.pool];
         if attempt.state == State::Pending {
-            client.waiting -= 1;
+            own.waiting -= 1;
             return;
         }
-        if client.in_flight > c.places {
-            client.in_flight -= 1;
+        if own.in_flight > c.places {
+            own.in_flight -= 1;
             return;
         }
-        match std::iter::from_fn(|| client.pending.pop_front()).find(|next| self.jobs.holds(*next)) {
+        match std::iter::from_fn(|| own.pending.pop_front()).find(|next| self.jobs.holds(*next)) {
             Some(next) => {
-                client.waiting -= 1;
+                own.waiting -= 1;
                 self.deliver_pending(next);
             }
-            None => client.in_flight -= 1,
+            None => own.in_flight -= 1,
         }
     }
 

@@ -24,7 +24,7 @@ use arrivals::Source;
 use cache::CacheState;
 use call::{CallState, OpenCall};
 pub use ending::GROWING_SECONDS;
-use guards::{Client, Hosts};
+use guards::{Client, Hosts, Pools};
 pub use log::{Counts, Log, StationLog, Tally};
 use model::{Effect, Failure, Model, NEVER, Plan, SECOND, Time};
 use random::{Random, Shape};
@@ -76,6 +76,7 @@ struct Engine<'a> {
     calls: Vec<CallState<'a>>,
     caches: Vec<CacheState<'a>>,
     clients: Vec<Client>,
+    pools: Pools,
     hosts: Hosts,
     jobs: Slab<Job>,
     open_calls: Slab<OpenCall>,
@@ -122,7 +123,8 @@ pub fn run_or_cut(model: &Model, plan: &Plan, seed: u64) -> Result<Ended, Stop> 
 /// Returns the number of events.
 fn run_events(engine: &mut Engine<'_>, cancelled: &dyn Fn() -> bool) -> Result<u64, Stop> {
     let model = engine.model;
-    let deadlines = model.workloads.iter().filter(|w| w.measured).map(|w| w.deadline);
+    let deadlines =
+        model.workloads.iter().filter(|w| w.measured).map(|w| w.deadline.saturating_mul(w.attempts.max(1).into()));
     let grace = deadlines.map(|deadline| if deadline < NEVER { deadline } else { GRACE }).max().unwrap_or(0);
     let grace = grace.min(LONGEST_GRACE);
     let mut events = 0;
@@ -175,6 +177,7 @@ impl<'a> Engine<'a> {
             caches: model.caches.iter().map(|cache| CacheState::new(cache, &mut random)).collect(),
             random,
             clients: Vec::new(),
+            pools: Pools::default(),
             hosts: Hosts::default(),
             jobs: Slab::new(),
             open_calls: Slab::new(),
@@ -308,7 +311,7 @@ impl<'a> Engine<'a> {
     }
 
     fn into_log(self) -> Log {
-        let is_measured = |job: &&Job| job.caller == Caller::User && job.since < self.end;
+        let is_measured = |job: &&Job| job.caller == Caller::User && job.arrival < self.end;
         Log {
             unanswered: self.jobs.values().filter(is_measured).count() as u64,
             peak_in_flight: self.jobs.peak() + self.open_calls.peak(),

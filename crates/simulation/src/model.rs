@@ -29,7 +29,10 @@ pub struct Workload {
     /// The mean rate, also of a closed workload.
     pub per_s: f64,
     pub closed: Option<Closed>,
+    /// It limits each attempt.
     pub deadline: Time,
+    /// The attempts of a client for one request; 0 counts as 1.
+    pub attempts: u32,
     /// Coefficient of variation of its service times.
     pub cv: f64,
     /// Its service time at the entry, relative to the mean of that station.
@@ -283,6 +286,8 @@ pub struct Call {
     /// Calls of one station with the same selector are made by the same requests.
     pub selector: u32,
     pub cache: Option<usize>,
+    /// Its service time at the callee, relative to the mean of that station.
+    pub work: f64,
     pub timeout: Time,
     pub attempts: u32,
     pub retry_on: Vec<Failure>,
@@ -293,6 +298,8 @@ pub struct Call {
     pub hedge: Option<Hedge>,
     pub clients: u32,
     pub guards: Guards,
+    /// The calls with the same number share their pool.
+    pub shared_pool: Option<u32>,
     /// The routes to the callee, which are taken equally often; none if the network takes no time.
     pub network: Vec<RoundTrip>,
 }
@@ -313,6 +320,7 @@ impl Call {
             has_outbox: false,
             selector: 0,
             cache: None,
+            work: 1.0,
             timeout: NEVER,
             attempts: 1,
             retry_on: Vec::new(),
@@ -322,6 +330,7 @@ impl Call {
             hedge: None,
             clients: 1,
             guards: Guards::default(),
+            shared_pool: None,
             network: Vec::new(),
         }
     }

@@ -46,6 +46,8 @@ pub(super) enum State {
 #[derive(Clone, Copy)]
 pub(super) struct Job {
     pub since: Time,
+    /// Of a request: the start of its first attempt.
+    pub arrival: Time,
     pub deadline: Time,
     pub caller: Caller,
     /// Its position among the replicas of all stations.
@@ -54,8 +56,10 @@ pub(super) struct Job {
     /// Random bits that decide which calls it makes; every attempt of a call has the same.
     pub traits: u32,
     pub open_calls: u32,
-    /// Of an attempt: the epoch of its breaker. Of a message: its failed deliveries.
+    /// Of an attempt: the epoch of its breaker. Of a message: its failed deliveries. Of a request: its failed attempts.
     pub mark: u32,
+    /// Its service time, relative to the mean of its station.
+    pub work: f32,
     pub state: State,
     /// Whether it holds a place in the gates of its station.
     pub gated: bool,
@@ -72,6 +76,8 @@ impl Job {
         let (state, gated, blocks, cancellable) = (State::Pending, false, false, false);
         Self {
             since,
+            arrival: since,
+            work: 1.0,
             deadline: NEVER,
             caller,
             replica,
@@ -380,7 +386,7 @@ impl Engine<'_> {
             Caller::User if mean == 0.0 && !job.has_thread => return self.pass_through(handle),
             _ if mean == 0.0 => return self.steps.push_back((Step::Worked, handle)),
             Caller::User => mean *= self.model.workloads[job.workload as usize].entry_work,
-            _ => {}
+            _ => mean *= f64::from(job.work),
         }
         replica.busy += 1;
         let mut work = mean * self.random.draw(&self.shapes[job.workload as usize]);

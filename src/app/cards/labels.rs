@@ -81,7 +81,9 @@ impl Row {
     }
 
     fn foreign_word<'t>(&self, text: &'t str) -> Option<&'t str> {
-        let known = self.choices.iter().flat_map(Choice::names).flat_map(|name| words(name)).collect_vec();
+        let mut known = self.choices.iter().flat_map(Choice::names).flat_map(|name| words(name)).collect_vec();
+        // The present value is taken too.
+        known.extend(self.value.split(|c: char| !c.is_alphanumeric()).flat_map(words));
         let mut typed = text.split(|c: char| !c.is_alphanumeric());
         typed.find(|word| words(word).iter().any(|word| !known.contains(word)))
     }

@@ -5,15 +5,17 @@ use super::fact::FieldRef;
 use super::facts::{QueueView, SloView, WorkloadView};
 use super::figure::{Amount, Figure, show_availability, show_ms, show_short};
 use super::latency::objective::{as_percentile, floors, tail};
+use super::latency::reading::PLAUSIBLE;
 use super::needs::dependencies;
 use super::provenance::Provenance;
 use super::resolved::System;
 use super::sizing::{Subject, sizing};
 use crate::collect::CollectVec;
 use crate::formulas::failover::YEAR_MS;
-use crate::model::brief::{Or, Sli, Span};
+use crate::model::brief::{Id, Or, Sli, Span};
 use crate::model::system::Known;
 use crate::model::system::facts::ServiceView;
+use crate::model::system::load::exceeds;
 use crate::text::{Phrase, phrase};
 
 /// The verdict on an objective.
@@ -213,8 +215,36 @@ pub(crate) fn percentile_for(entry: &ServiceView<'_>, objective: f64) -> (f64, &
     if objective <= 0.99 { (0.99, "p99", entry.latency_p99()) } else { (0.999, "p99.9", entry.latency_p999()) }
 }
 
-/// Times from defaults may be this many times as long in practice.
-const PLAUSIBLE: f64 = 5.0;
+/// A service that every request waits for, and whose stated tail alone exceeds the threshold of an objective.
+pub(crate) struct SlowService {
+    id: Id,
+    is_entry: bool,
+    percentile: &'static str,
+    latency: Known<Span>,
+}
+
+impl SlowService {
+    /// Latency is measured at the caller, so that of the entry service includes its dependencies.
+    pub fn of(s: &SloView<'_>) -> Option<Self> {
+        let w = s.system();
+        let (threshold, objective) = (s.threshold().value?.get(), as_percentile(s.objective().value?.get()));
+        let x = w.workload(s.stated().workload().as_ref()?)?;
+        for need in dependencies(w, &x)?.services.iter().filter(|need| need.share >= 1.0) {
+            // Its calls can state other times than its own.
+            if w.calls_to(need.service.id).any(|call| call.has_own_latency()) {
+                continue;
+            }
+            for (level, percentile, latency) in
+                [(0.99, "p99", need.service.latency_p99()), percentile_for(&need.service, objective)]
+            {
+                if objective >= level && latency.value.is_some_and(|ms| ms.get() > threshold) {
+                    return Some(Self { id: *need.service.id, is_entry: need.call.is_none(), percentile, latency });
+                }
+            }
+        }
+        None
+    }
+}
 
 /// Compares a latency objective with the least time of a request, and then with the sum of its tail latencies.
 fn latency(w: &System<'_>, s: &SloView<'_>, x: &WorkloadView<'_>, objective: f64, t: &mut Provenance) -> Judgement {
@@ -225,53 +255,48 @@ fn latency(w: &System<'_>, s: &SloView<'_>, x: &WorkloadView<'_>, objective: f64
         return unknown(phrase!("the path of {} is not known", x.id));
     };
     let at_least = |ms: f64| Some(Given { before: "at least ", value: show_ms(ms) });
-    if floors.proven.time.proven() > threshold {
-        t.extend(&floors.proven.stated);
-        return (Verdict::NotAchievable, at_least(floors.proven.time.ms), floors.proven.cause(w));
+    if let Some(slow) = SlowService::of(s).filter(|_| !exceeds(floors.proven.median_ms, threshold)) {
+        let ms = t.num(slow.latency).unwrap_or_default();
+        let given = if slow.is_entry { Some(Given::exactly(show_ms(ms))) } else { at_least(ms) };
+        return (Verdict::NotAchievable, given, phrase!("the {} of {}", slow.percentile, slow.id));
     }
-    // Latency is measured at the caller, so that of the entry service includes its dependencies.
-    for need in needs.services.iter().filter(|need| need.share >= 1.0) {
-        let (level, name, latency) = percentile_for(&need.service, objective);
-        let all = [(0.99, "p99", need.service.latency_p99()), (level, name, latency)];
-        let too_slow = |(level, _, ms): &(f64, &str, Known<Span>)| {
-            objective >= *level && ms.value.is_some_and(|ms| ms.get() > threshold)
-        };
-        if let Some((_, name, latency)) = all.into_iter().find(too_slow) {
-            let ms = t.num(latency).unwrap_or_default();
-            let given = if need.call.is_none() { Some(Given::exactly(show_ms(ms))) } else { at_least(ms) };
-            return (Verdict::NotAchievable, given, phrase!("the {name} of {}", need.service.id));
-        }
+    if exceeds(floors.proven.ms, threshold) {
+        t.extend(&floors.proven.inputs.stated);
+        return (Verdict::NotAchievable, at_least(floors.proven.ms), floors.proven.cause(w));
     }
-    let least = at_least(floors.least.time.ms).filter(|_| floors.least.time.is_stated());
-    let Some(tail) = tail(s).filter(|_| objective <= 0.999) else {
+    let least = if floors.are_known() { at_least(floors.least.ms) } else { None };
+    let Some(most) = tail(s, PLAUSIBLE).filter(|_| objective <= 0.999) else {
         return (Verdict::Unknown, least, phrase!("no field holds a percentile above p99.9"));
     };
     let entry = &needs.services[0].service;
     let (_, name, own) = percentile_for(entry, objective);
-    let most = tail.time.proven() + PLAUSIBLE * tail.time.guessed;
-    if !tail.missing.is_proven() || most > threshold {
-        t.extend(&tail.missing);
-        if tail.missing.is_proven() && !own.stated() {
+    let with_defaults =
+        |factor: f64| if most.inputs.has_guess { tail(s, factor).map_or(most.ms, |own| own.ms) } else { most.ms };
+    let missing = &most.inputs.missing;
+    if !missing.is_proven() || exceeds(most.ms, threshold) {
+        t.extend(missing);
+        if missing.is_proven() && !own.stated() {
             t.wait_for(own.at);
-        } else if tail.missing.is_proven() && tail.time.proven() <= threshold {
-            t.extend(&tail.defaults);
+        } else if missing.is_proven() && with_defaults(0.0) <= threshold {
+            t.extend(&most.inputs.defaults);
         }
         let why = if own.stated() {
-            phrase!("the {name} of {} and the round trip of its clients add up to {}", entry.id, show_ms(tail.time.ms))
+            let ms = show_ms(with_defaults(1.0));
+            phrase!("the {name} of {} and the round trip of its clients add up to {ms}", entry.id)
         } else {
             phrase!("no {name} is stated for {}", entry.id)
         };
         return (Verdict::Unknown, least, why);
     }
-    t.extend(&tail.stated);
-    let cause = match (own.stated(), tail.region) {
-        (true, Some(region)) if own.value.is_some_and(|ms| tail.time.proven() > ms.get()) => {
+    t.extend(&most.inputs.stated);
+    let ms = with_defaults(if own.stated() { 0.0 } else { 1.0 });
+    let cause = match (own.stated(), most.region) {
+        (true, Some(region)) if own.value.is_some_and(|own| ms > own.get()) => {
             phrase!("the {name} of {} with the round trip from {region}", entry.id)
         }
         (true, _) => phrase!("the {name} of {}", entry.id),
         (false, _) => phrase!("the sum of the {name} latencies along the path"),
     };
-    let ms = if own.stated() { tail.time.proven() } else { tail.time.ms };
     (Verdict::Achievable, Some(Given::exactly(show_ms(ms))), cause)
 }
 

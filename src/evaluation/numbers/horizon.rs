@@ -58,7 +58,11 @@ impl RepeatSources<'_> {
                 Some(Or::A(n)) => self.parts.redeliveries = n.saturating_sub(1) as f64,
                 // A message that has expired is not delivered again.
                 _ if age_is_stated => {}
-                _ => return Err("no window is long enough: messages are redelivered without limit".to_owned()),
+                _ => {
+                    let kept =
+                        q.retention().ok_or("no window is long enough: messages are redelivered without limit")?;
+                    self.parts.queue_age_ms = self.ms(kept);
+                }
             }
         }
         self.parts.visibility_ms = self.ms(q.visibility());

@@ -40,7 +40,12 @@ pub(super) fn disturbances(w: &System<'_>, design: &Design, fault: &Fault) -> Re
             let s = w.service(on);
             let modes = [FailureMode::NodeLoss, FailureMode::ProcessCrash];
             let detect = s.as_ref().and_then(|s| *w.failure_of(&modes, &s.at)?.stated().detect());
-            out.lose(on, (x.round() / s.and_then(|s| s.replicas().value).unwrap_or(1) as f64).min(1.0), detect);
+            let share = (x.round() / s.as_ref().and_then(|s| s.replicas().value).unwrap_or(1) as f64).min(1.0);
+            if share < 1.0 && s.is_some_and(|s| s.has_one_active()) {
+                out.change_over(on, detect);
+            } else {
+                out.lose(on, share, detect);
+            }
         }
         Kind::Zone | Kind::Region => out.lose_place(w, place_of(fault)),
         Kind::Leader => out.stall_users(w, on, fault.length_ms),
@@ -208,12 +213,27 @@ impl Effects<'_> {
         }
     }
 
+    /// The only active instance of a service is lost, and a standby takes over once that is detected.
+    fn change_over(&mut self, service: &str, detect: Option<Span>) {
+        let until = detect.map_or(DETECTION, Span::get).min(self.fault.length_ms);
+        for station in self.design.stations_named(service) {
+            let is_consumer = self.design.model.stations[station].broker.is_some();
+            self.add(
+                Effect::Station(station, if is_consumer { Harm::Capacity(0.0) } else { Harm::Lost(1) }),
+                0.0,
+                until,
+            );
+        }
+    }
+
     fn lose_place(&mut self, w: &System<'_>, place: Part) {
         let detect = place.failure(w).and_then(|failure| *failure.stated().detect());
         let (lost, length) = ([place], self.fault.length_ms);
         for s in w.services().filter(|s| s.role().value != Some(crate::model::brief::ServiceRole::Client)) {
-            if let Some(growth) = s.growth_after(&lost) {
-                self.lose(s.id, 1.0 - 1.0 / growth, detect);
+            match s.growth_after(&lost) {
+                Some(growth) if growth.is_finite() && s.has_one_active() => self.change_over(s.id, detect),
+                Some(growth) => self.lose(s.id, 1.0 - 1.0 / growth, detect),
+                None => {}
             }
         }
         let state = served::state(w, &World::after(Event::Places(lost.to_vec())));

@@ -103,6 +103,8 @@ targets! {
     ToService = ["service"];
     /// A part that receives calls.
     ToCallee = ["service", "dataset", "cache", "queue"];
+    /// A call.
+    ToCall = ["call"];
     /// A queue.
     ToQueue = ["queue"];
     /// A lock.

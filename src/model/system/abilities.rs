@@ -38,6 +38,15 @@ impl DatasetView<'_> {
 }
 
 impl System<'_> {
+    /// Whether the product behind a setting leaves it to the application.
+    pub(crate) fn needs_code(&self, edit: &Edit) -> bool {
+        let Some(id) = edit.path().strip_prefix("queue.").and_then(|rest| rest.strip_suffix(".dlq")) else {
+            return false;
+        };
+        let broker = self.dataset(id).or_else(|| self.queue(id)?.topic());
+        broker.and_then(|d| d.raw.product).is_some_and(|product| product.ability(Ability::DeadLetters) == Some(false))
+    }
+
     /// Why the owner of the brief cannot make an edit; `None` if it is possible.
     pub(crate) fn unavailable(&self, edit: &Edit) -> Option<Unavailable> {
         let Edit::Set { path, value } = edit else { return None };

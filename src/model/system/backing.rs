@@ -100,24 +100,27 @@ pub(crate) fn dataset_capacity(d: &DatasetView<'_>) -> Option<Capacity> {
     let (at, each) = (per_node.at, t.num(per_node)?);
     let nodes = match p.raw.nodes {
         Some(_) => t.take(p.nodes())? as f64,
-        None => readers(d, t.take(d.replication().data_copies())?) as f64 * t.mention(p.shards())? as f64,
+        None => readers(d, t.take(d.replication().data_copies())?) * t.mention(p.shards())? as f64,
     };
     Some(Capacity { of: *d.id, per_s: each * nodes, at, trace: t })
 }
 
-/// The replicas of a shard that answer reads: all, unless one stated path leaves out the leader or its followers.
-fn readers(d: &DatasetView<'_>, copies: u64) -> u64 {
+/// The reads of a shard as a multiple of those of its busiest replica. All replicas answer, unless a stated share or one
+/// stated path leaves out the leader or its followers.
+fn readers(d: &DatasetView<'_>, copies: u64) -> f64 {
     use crate::model::brief::ReadPath::{Follower, FollowerSession, LeaderLocal};
     let r = d.replication();
-    let has_one_leader = !d.is_cluster() && r.scheme().value.is_some_and(|scheme| !scheme.is_multi_writer());
-    match r
-        .stated()
-        .read_path()
-        .filter(|path| has_one_leader && d.operations().all(|o| o.read_path().value == Some(*path)))
-    {
-        Some(Follower | FollowerSession) => copies.saturating_sub(1).max(1),
-        Some(LeaderLocal) => 1,
-        _ => copies,
+    if d.is_cluster() || r.scheme().value.is_none_or(crate::model::brief::Scheme::is_multi_writer) {
+        return copies as f64;
+    }
+    let followers = copies.saturating_sub(1).max(1) as f64;
+    if let Some(share) = r.stated().replica_reads().filter(|_| copies > 1) {
+        return (share.get() / followers).max(1.0 - share.get()).recip();
+    }
+    match r.stated().read_path().filter(|path| d.operations().all(|o| o.read_path().value == Some(*path))) {
+        Some(Follower | FollowerSession) => followers,
+        Some(LeaderLocal) => 1.0,
+        _ => copies as f64,
     }
 }
 

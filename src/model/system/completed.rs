@@ -3,7 +3,7 @@
 //! A result that another ordinary value would change names the field, as a condition or as a question. The defaults in the
 //! table of fields only suggest an answer, and let a rule ask for one.
 
-use super::facts::{CacheView, CallView};
+use super::facts::{CacheView, CallView, ServiceView, WorkloadView};
 use crate::model::brief::{Fraction, RetryOn};
 
 impl CallView<'_> {
@@ -30,8 +30,25 @@ impl CallView<'_> {
         let is_counted = caller.busy_time().is_some()
             && caller.stated().latency().is_none()
             && self.system().threads_of(caller.id).is_some();
-        let has_median = callee.stated().latency().as_ref().is_some_and(|latency| latency.p50.is_some());
-        self.is_awaited() && is_counted && callee.busy_time().is_none() && !has_median
+        self.is_awaited() && is_counted && callee.busy_time().is_none() && self.latency().p50.is_none()
+    }
+}
+
+impl WorkloadView<'_> {
+    /// The attempts of a client for one request.
+    pub(crate) fn attempts_made(&self) -> u32 {
+        self.raw.attempts.map_or(1, |attempts| u32::try_from(attempts).unwrap_or(u32::MAX))
+    }
+}
+
+impl ServiceView<'_> {
+    pub(crate) fn has_one_active(&self) -> bool {
+        self.raw.single_active == Some(true)
+    }
+
+    /// The stated instances that share its load.
+    pub(crate) fn active_instances(&self) -> Option<u64> {
+        if self.has_one_active() { Some(1) } else { self.raw.replicas }
     }
 }
 

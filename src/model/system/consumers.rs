@@ -83,7 +83,7 @@ impl<'a> QueueView<'a> {
     pub(crate) fn copies(&self, t: &mut Provenance) -> f64 {
         let is_own = self.is_awaited() && self.raw.kind != Some(QueueKind::BrokerQueue);
         let host = self.raw.on.as_ref().filter(|_| is_own).and_then(|on| self.system().service_behind(on));
-        host.filter(|s| s.raw.replicas > Some(1)).and_then(|s| t.take(s.replicas())).map_or(1.0, |n| n as f64)
+        host.filter(|s| s.active_instances() > Some(1)).and_then(|s| t.take(s.replicas())).map_or(1.0, |n| n as f64)
     }
 
     /// The dataset that stores its messages: a log of the same name, else the only log that its consumer reads.
@@ -271,13 +271,13 @@ impl ServiceView<'_> {
     }
 
     pub(crate) fn has_idle_instances(&self) -> bool {
-        self.most_readers().is_some_and(|most| Some(most) < self.raw.replicas)
+        self.most_readers().is_some_and(|most| Some(most) < self.active_instances())
     }
 
     /// The share of its capacity that the instances with a partition have. A stated total may have left out the others already.
     pub(crate) fn working_share(&self) -> f64 {
         let readers = self.raw.instance_capacity.and_then(|_| self.most_readers());
-        readers.zip(self.raw.replicas).map_or(1.0, |(readers, all)| (readers as f64 / all as f64).min(1.0))
+        readers.zip(self.active_instances()).map_or(1.0, |(readers, all)| (readers as f64 / all as f64).min(1.0))
     }
 
     /// The partitions that it needs for a multiple of its capacity, if its log has fewer.

@@ -82,6 +82,18 @@ impl Flow {
         Ok(Self { workloads, edges: made().map(|l| l.call).collect_vec(), calls, loads, graph, entries, demand })
     }
 
+    /// The same where clients retry. `entering` has the rate at each entry if all their attempts fail.
+    pub(super) fn with_client_retries(mut self, entering: &[(usize, f64)]) -> Result<Self, GraphError> {
+        let mut demand = vec![0.0; self.demand.len()];
+        for (entry, rate) in entering {
+            demand[*entry] += rate;
+        }
+        let retried = self.graph.loads(&demand)?;
+        self.loads.worst = retried.worst;
+        self.loads.budgeted = retried.budgeted;
+        Ok(self)
+    }
+
     /// Requests per second at a service when a share of the attempts to call it fails; with `budgets`, as far as retry budgets
     /// allow.
     pub fn load_if(&self, service: usize, failing: f64, budgets: bool) -> f64 {

@@ -21,6 +21,9 @@ impl Copies {
 
     /// One for each instance that a service can have.
     pub fn each_of(s: &ServiceView<'_>, t: &mut Provenance) -> Self {
+        if s.has_one_active() {
+            return Self::ONE;
+        }
         let known = s.max_replicas();
         if known.value.is_none() {
             return Self { least: 1.0, most: f64::INFINITY, open: Some(s.at.field("replicas")) };
@@ -32,7 +35,9 @@ impl Copies {
     /// Between one and one for each stated instance, because the scope is not stated.
     pub fn either(s: &ServiceView<'_>, scope: FieldRef, t: &mut Provenance) -> Self {
         match s.max_replicas().value {
-            Some(2..) if !s.is_external() => Self { least: 1.0, open: Some(scope), ..Self::each_of(s, t) },
+            Some(2..) if !s.is_external() && !s.has_one_active() => {
+                Self { least: 1.0, open: Some(scope), ..Self::each_of(s, t) }
+            }
             _ => Self::ONE,
         }
     }

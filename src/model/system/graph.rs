@@ -192,7 +192,12 @@ impl CallGraph {
         };
         let flow = |(calls, workloads): (Calls, Vec<usize>)| {
             let entering = entering(&workloads);
-            Flow::new(workloads, calls, self.services.len(), &self.links, &entering).ok()
+            let mut retried = entering.clone();
+            for ((_, rate), place) in retried.iter_mut().zip(&workloads) {
+                *rate *= brief.workload.get_index(*place).and_then(|(_, own)| own.attempts).unwrap_or(1) as f64;
+            }
+            let flow = Flow::new(workloads, calls, self.services.len(), &self.links, &entering).ok()?;
+            if retried == entering { Some(flow) } else { flow.with_client_retries(&retried).ok() }
         };
         let mut flows: Vec<Flow> = groups.into_iter().filter_map(flow).collect_vec();
         let reached = |v: usize| self.reach.iter().any(|r| r.services[v]);

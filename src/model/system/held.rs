@@ -3,7 +3,6 @@
 use super::facts::{CallView, ServiceView};
 use super::provenance::Provenance;
 use super::resolved::System;
-use crate::collect::CollectVec;
 use crate::model::brief::Or;
 
 /// A mean time in flight with its inputs.
@@ -23,6 +22,8 @@ pub(crate) struct Times {
     held: Option<Held>,
     /// The part of its service time in which it waits for its calls, ms.
     blocked_ms: f64,
+    /// Whether the calls to it state their own times.
+    is_mean_of_calls: bool,
 }
 
 fn sum(a: Option<Held>, b: Option<Held>) -> Option<Held> {
@@ -35,7 +36,11 @@ fn sum(a: Option<Held>, b: Option<Held>) -> Option<Held> {
 
 fn times_in_flight(w: &System<'_>) -> Vec<Times> {
     let own = |s: &ServiceView<'_>| longer(s.busy_time(), s.median_latency());
-    let mut all = w.nodes().map(|s| Times { held: own(&s), blocked_ms: 0.0 }).collect_vec();
+    let mut all = Vec::new();
+    for s in w.nodes() {
+        let of_calls = s.time_of_calls();
+        all.push(Times { is_mean_of_calls: of_calls.is_some(), held: of_calls.or_else(|| own(&s)), blocked_ms: 0.0 });
+    }
     if !w.graph.cycle.is_empty() {
         return all;
     }
@@ -44,10 +49,18 @@ fn times_in_flight(w: &System<'_>) -> Vec<Times> {
     let mut waits = vec![None; all.len()];
     for link in w.graph.callees_first() {
         let Some(call) = w.call_at(link.call).filter(CallView::is_awaited) else { continue };
-        let (Some(caller), Some(callee)) = (call.caller(), all[link.to].held.clone()) else { continue };
+        let (Some(caller), Some(callee)) = (call.caller(), call.own_median().or_else(|| call.time_of(&all[link.to])))
+        else {
+            continue;
+        };
         let (mut waited, in_turn) = (call.until_timeout(callee), call.is_in_turn());
         let made = call.awaited(call.share());
         waited.ms *= if in_turn { made } else { made.min(1.0) };
+        if !in_turn && made >= 2.0 && call.latency().has_tail() {
+            let timeout = call.raw.timeout.as_ref().and_then(Or::value).map_or(f64::INFINITY, |time| time.get());
+            waited.ms = waited.ms.max(call.latency().least().slowest_of(made).capped(timeout).mean());
+            waited.trace.mention(call.latency_p99());
+        }
         let combine = if in_turn { sum } else { longer };
         waits[link.from] = combine(waits[link.from].take(), Some(waited).filter(|held| held.ms > 0.0));
         let (waited, times) = (waits[link.from].clone(), &mut all[link.from]);
@@ -87,6 +100,25 @@ impl ServiceView<'_> {
         trace.num(self.latency_p50()).filter(|ms| *ms > 0.0).map(|ms| Held { ms, trace })
     }
 
+    /// The mean time of the calls to a last callee, by their loads, if any of them states its own.
+    pub(crate) fn time_of_calls(&self) -> Option<Held> {
+        let w = self.system();
+        if !w.calls_to(self.id).any(|call| call.own_median().is_some()) || w.calls_from(self.id).next().is_some() {
+            return None;
+        }
+        let (mut mean, mut loads) = (Held { ms: 0.0, trace: Provenance::new() }, 0.0);
+        for call in w.calls_to(self.id) {
+            let Some(own) = call.own_median().or_else(|| longer(self.busy_time(), self.median_latency())) else {
+                continue;
+            };
+            let load = call.load().unwrap_or(0.0).max(1e-9);
+            loads += load;
+            mean.ms += (own.ms - mean.ms) * load / loads;
+            mean.trace.extend(&own.trace);
+        }
+        Some(mean)
+    }
+
     fn times(&self) -> Option<&Times> {
         let place = *self.system().graph.index.get(self.id)?;
         Some(&self.system().memo.held.get_or_init(|| times_in_flight(self.system()))[place])
@@ -117,7 +149,16 @@ impl CallView<'_> {
 
     /// The time for which one attempt is in flight.
     pub(crate) fn held(&self) -> Option<Held> {
-        Some(self.until_timeout(self.callee()?.held()?))
+        Some(self.until_timeout(self.own_median().or_else(|| self.time_of(self.callee()?.times()?))?))
+    }
+
+    /// The time of its callee, without the share of other calls that state their own.
+    fn time_of(&self, times: &Times) -> Option<Held> {
+        if !times.is_mean_of_calls {
+            return times.held.clone();
+        }
+        let callee = self.callee()?;
+        longer(callee.busy_time(), callee.median_latency())
     }
 
     /// Caps a time of the callee at the stated timeout.

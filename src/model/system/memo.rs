@@ -82,6 +82,10 @@ pub(crate) struct Memo {
     pub tolerance: AnyCell,
     /// The least time of a request, for each latency objective.
     pub request_times: AnyCell,
+    /// The estimated time of the requests of each workload.
+    pub budgets: AnyCell,
+    /// The proven p99 of each call.
+    pub call_tails: AnyCell,
     /// The entities that the steps of flows use.
     pub uses: OnceLock<Vec<super::flows::Use>>,
     /// The share of its deadline that each call gets.

@@ -28,6 +28,7 @@ pub(crate) mod memo;
 pub(crate) mod network;
 pub(crate) mod outages;
 mod partition;
+pub(crate) mod percentiles;
 pub mod product_defaults;
 mod product_facts;
 pub mod provenance;

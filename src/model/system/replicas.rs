@@ -296,6 +296,7 @@ impl ServiceView<'_> {
         }
         let uneven = self.stated().replicas().is_some_and(|n| n.checked_rem(zones) != Some(0));
         let instances = uneven.then(|| t.take(self.replicas())).flatten().unwrap_or(zones);
-        instances as f64 / instances_left(instances, zones, lost) as f64
+        let left = instances_left(instances, zones, lost);
+        if self.has_one_active() && left > 0 { 1.0 } else { instances as f64 / left as f64 }
     }
 }

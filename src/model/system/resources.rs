@@ -7,7 +7,7 @@ use super::gates::Copies;
 use super::held::Held;
 use super::load::{Load, exceeds};
 use super::provenance::Provenance;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::model::brief::{LimitScope, Or, ResourceLimitKind as Kind, ServiceState};
 use crate::order::Order;
 
@@ -67,6 +67,7 @@ impl<'a> LimitView<'a> {
         }
         match (self.raw.scope, self.raw.kind) {
             (Some(LimitScope::Client), _) => None,
+            (None, _) if !self.sharers().is_empty() => Some(Copies::each_of(&s, t)),
             (Some(LimitScope::Instance), _) => Some(Copies::each_of(&s, t)),
             // The callers of a store connect to its leader, however many replicas it has.
             (None, Some(Kind::Connections)) if is_leaf(&s) || is_store(&s) => Some(Copies::ONE),
@@ -79,6 +80,9 @@ impl<'a> LimitView<'a> {
 
     /// The call that uses the resource, where a service states the quota of its provider or its pool for a store.
     pub(crate) fn used_by(&self) -> Option<CallView<'a>> {
+        if self.raw.kind == Some(Kind::Pool) && self.raw.calls.is_some() {
+            return only(self.named_calls().into_iter());
+        }
         let s = self.holder().filter(|s| !s.is_external())?;
         let to = |wanted: fn(&ServiceView<'a>) -> bool| {
             only(self.system().calls_from(s.id).filter(move |c| c.callee().as_ref().is_some_and(wanted)))
@@ -88,6 +92,30 @@ impl<'a> LimitView<'a> {
             Kind::Pool => to(is_store).or_else(|| to(|_| true)),
             _ => None,
         }
+    }
+
+    /// The calls of its service that it names.
+    fn named_calls(&self) -> Vec<CallView<'a>> {
+        let named = |call: &CallView<'_>| self.raw.calls.elements().any(|own| own.id == *call.id);
+        self.holder().into_iter().flat_map(|s| self.system().calls_from(s.id)).filter(named).collect_vec()
+    }
+
+    /// The calls that share it, if it is a pool for several.
+    pub(crate) fn sharers(&self) -> Vec<CallView<'a>> {
+        if self.raw.kind != Some(Kind::Pool) || self.raw.calls.is_none() {
+            return Vec::new();
+        }
+        let calls = self.named_calls();
+        if calls.len() > 1 { calls } else { Vec::new() }
+    }
+
+    /// Whether it holds back calls of its service, and not the requests that arrive there.
+    pub(crate) fn is_of_calls(&self) -> bool {
+        self.used_by().is_some() || !self.sharers().is_empty()
+    }
+
+    pub(crate) fn is_used_by(&self, call: &CallView<'_>) -> bool {
+        self.used_by().into_iter().chain(self.sharers()).any(|own| own.id == call.id)
     }
 
     /// The requests that use it, and their stated time.
@@ -158,8 +186,11 @@ impl<'a> LimitView<'a> {
 
 impl CallView<'_> {
     fn pool_size(&self) -> Option<Known<u64>> {
-        let own =
-            |l: &LimitView<'_>| l.raw.kind == Some(Kind::Pool) && l.used_by().is_some_and(|call| call.id == self.id);
+        // The connections of a shared pool count once for each callee.
+        let own = |l: &LimitView<'_>| {
+            let first = l.used_by().or_else(|| l.sharers().into_iter().find(|call| call.raw.to == self.raw.to));
+            l.raw.kind == Some(Kind::Pool) && first.is_some_and(|call| call.id == self.id)
+        };
         let of_limit = || {
             let pool = self.system().limits_of(&self.raw.from.as_ref()?.id).find(own)?;
             let (Or::A(size), None | Some(LimitScope::Instance)) = (pool.raw.limit?, pool.raw.scope) else {

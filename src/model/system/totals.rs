@@ -3,12 +3,13 @@
 use super::product_defaults::Running;
 use crate::collect::{CollectVec, OptionalList};
 use crate::formulas::shard_limit::Limits;
-use crate::model::brief::{Brief, Call, Edit, Rate, Service, StoreProduct};
+use crate::model::brief::{Brief, Call, Edit, Rate, ReadPath, Service, StoreProduct};
 
 /// Whether a brief states any.
 pub(super) fn are_needed(brief: &Brief) -> bool {
     brief.service.values().any(|s| s.sites.is_some() || s.instance_capacity.is_some())
         || brief.call.values().any(|call| call.batch.is_some())
+        || brief.dataset.values().any(|d| d.replication.as_ref().is_some_and(|r| r.replica_reads.is_some()))
 }
 
 /// The instances that share the load without a failure.
@@ -68,8 +69,15 @@ impl Running {
                 s.replicas = instances(s);
                 s.placement = Some(sites.iter().filter_map(|site| site.place.clone()).collect_vec());
             }
-            let of_instances = s.instance_capacity.zip(s.replicas).map(|(each, n)| Rate::base(each.get() * n as f64));
+            let active = if s.single_active == Some(true) { Some(1) } else { s.replicas };
+            let of_instances = s.instance_capacity.zip(active).map(|(each, n)| Rate::base(each.get() * n as f64));
             s.capacity = s.capacity.into_iter().chain(of_instances).min_by(|a, b| a.get().total_cmp(&b.get()));
+        }
+        // Reads from a replica can be stale, which the rules learn from the read path.
+        for replication in self.brief.dataset.values_mut().filter_map(|d| d.replication.as_mut()) {
+            if replication.replica_reads.is_some_and(|share| share.get() > 0.0) {
+                replication.read_path.get_or_insert(ReadPath::Follower);
+            }
         }
         for call in self.brief.call.values_mut().filter(|call| call.batch.is_some()) {
             call.batch = call.batch.filter(|_| !counts_items(brief, call));

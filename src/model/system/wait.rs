@@ -47,13 +47,15 @@ pub(crate) struct Waiting {
 /// The shortest wait above each service, ms, and its source.
 #[derive(Debug)]
 struct Waits {
-    /// One list over the services, or one for each workload if some call is restricted to workloads.
+    /// One list over the services, or one for each workload if some call is restricted to workloads or inherits its deadline.
     by_workload: Vec<Vec<Option<(f64, Waiter)>>>,
 }
 
 impl Waits {
     fn new(w: &System<'_>, limits: &[(f64, usize, Waiter)]) -> Self {
-        let by_workload = if w.brief.call.values().any(|c| c.workloads.is_some()) && w.brief.workload.len() > 1 {
+        let inherits = |c: &Call| c.deadline.as_ref().is_some_and(|own| own.source == Some(DeadlineSource::Inherit));
+        let differs = |c: &Call| c.workloads.is_some() || inherits(c);
+        let by_workload = if w.brief.workload.len() > 1 && w.brief.call.values().any(differs) {
             let each = w.brief.workload.keys().enumerate();
             each.map(|(i, id)| shortest_waits(w, limits, |call| made_for(call, id), Some(i))).collect_vec()
         } else {
@@ -70,6 +72,20 @@ impl Waits {
         }
         let meant = w.brief.workload.keys().zip(&self.by_workload).filter(|(id, _)| made_for(c.raw, id));
         meant.filter_map(|(_, waits)| waits[caller]).min_by(|a, b| a.0.total_cmp(&b.0))
+    }
+
+    /// The same for the most patient of these workloads; `None` if one of them never gives up.
+    fn longest_above(&self, w: &System<'_>, c: &CallView<'_>) -> Option<(f64, Waiter)> {
+        let (caller, mut longest) = (&c.raw.from.as_ref()?.id, self.above(w, c)?);
+        for (place, (id, waits)) in w.brief.workload.keys().zip(&self.by_workload).enumerate() {
+            if made_for(c.raw, id) && w.graph.reaches(place, caller) {
+                let own = waits[*w.graph.index.get(caller)?]?;
+                if own.0 > longest.0 {
+                    longest = own;
+                }
+            }
+        }
+        Some(longest)
     }
 }
 
@@ -169,7 +185,12 @@ pub(crate) fn left_for(w: &System<'_>, c: &CallView<'_>, t: &mut Provenance) -> 
     left_below(w, c, waiting(w).all.above(w, c), t)
 }
 
-/// The same, but a stated limit outranks a shorter default. No caller gives up at its latency objective.
+/// The most time that a call inherits: each request brings the deadline of its own workload.
+pub(crate) fn most_left_for(w: &System<'_>, c: &CallView<'_>, t: &mut Provenance) -> Option<(f64, Limit)> {
+    left_below(w, c, waiting(w).all.longest_above(w, c), t)
+}
+
+/// As `left_for`, but a stated limit outranks a shorter default. No caller gives up at its latency objective.
 pub(crate) fn hard_limit(w: &System<'_>, c: &CallView<'_>, t: &mut Provenance) -> Option<(f64, Limit)> {
     let Waiting { all, stated } = waiting(w);
     let above = stated.as_ref().and_then(|stated| stated.above(w, c));

@@ -1,12 +1,14 @@
-//! The retries that reach each callee, and the timeouts against the time that is left.
+//! The retries that reach each callee, the time of a request, and the timeouts against the time that is left.
 
 use super::canvas::{Bar, Picture, Tone, bars, rate, time};
 use crate::collect::CollectVec;
 use crate::evaluation::assessment::tables::calls::{CallRow, calls};
+use crate::evaluation::numbers::latency::budget::{Range, Step, StepKind, budgets, steps};
 use crate::evaluation::questions::step::covers;
 use crate::model::brief::Or;
 use crate::model::system::wait::hard_limit;
 use crate::model::system::{Provenance, System};
+use crate::text::number::{percent, rounded, show_short};
 
 fn awaited<'a>(w: &'a System<'_>) -> Vec<&'a CallRow> {
     calls(w).iter().filter(|row| row.at.kind == "call" && row.remark != "webhook").collect_vec()
@@ -52,6 +54,60 @@ pub(super) fn amplification(w: &System<'_>, path: &str, cells: usize) -> Option<
         Picture::new(title, bars(rows.iter().map(bar).collect_vec(), cells))
             .around(rows.iter().position(|row| is_at(row, path)))
     })
+}
+
+/// The steps of a request on one time axis, for the first workload that makes the call of a field.
+pub(super) fn request_time(w: &System<'_>, path: &str, cells: usize) -> Option<Picture> {
+    let is_at = |step: &Step| match step.kind {
+        StepKind::Call { call, .. } => w.call_at(call).is_some_and(|own| covers(&own.at.to_string(), path)),
+        _ => false,
+    };
+    let timed = budgets(w).iter().filter_map(|budget| Some((budget, w.workload(budget.workload.name())?)));
+    let timed = timed.map(|(budget, x)| (budget, steps(&x), x)).collect_vec();
+    let (budget, steps, x) = timed.iter().find(|(_, steps, _)| steps.iter().any(is_at)).or(timed.first())?;
+    let mut all = steps.iter().map(step_bar).collect_vec();
+    let range = |Range { short, long }: Range| match [short, long].map(|ms| time(rounded(ms, 2))) {
+        [short, _] if !budget.untimed.is_empty() => format!("{short} or more"),
+        [short, long] if short == long => short,
+        [short, long] => format!("{short} to {long}"),
+    };
+    let total = |label: &str, own: Range| {
+        Bar::new(label, vec![(own.short, '█', Tone::Accent), (own.long, '▒', Tone::Muted)], range(own))
+    };
+    if !budget.lacks_tail {
+        all.extend([total("median", budget.median), total("p99", budget.p99)]);
+    }
+    if let Some(limit) = x.deadline().value {
+        let name = if x.stated().deadline().is_some() { "deadline" } else { "latency goal" };
+        all.push(Bar::new(name, vec![(limit.get(), '█', Tone::Good)], time(limit.get())));
+    }
+    let order = if budget.lacks_order { ", if its calls run in turn" } else { "" };
+    Some(
+        Picture::new(format!("Time of a request of {}{order}", x.id), bars(all, cells))
+            .around(steps.iter().position(is_at)),
+    )
+}
+
+fn step_bar(step: &Step) -> Bar {
+    let name = match step.kind {
+        StepKind::Clients(region) => format!("from {region}"),
+        StepKind::Work(service) => service.to_string(),
+        StepKind::Call { to, .. } => format!("→ {to}"),
+        StepKind::Read(dataset) => format!("read {dataset}"),
+        StepKind::Write(dataset) => format!("commit {dataset}"),
+    };
+    let value = if step.count < 1.0 {
+        format!("{} for {}", time(step.ms), percent(step.count))
+    } else if step.count == 1.0 {
+        time(step.ms)
+    } else if step.in_turn {
+        format!("{} x {} = {}", show_short(step.count), time(step.each_ms), time(step.ms))
+    } else {
+        format!("slowest of {}: {}", show_short(step.count), time(step.ms))
+    };
+    let (letter, tone) = if step.has_parts || step.count < 1.0 { ('▒', Tone::Muted) } else { ('█', Tone::Accent) };
+    let stretches = vec![(step.start_ms, ' ', tone), (step.start_ms + step.ms, letter, tone)];
+    Bar::new(" ".repeat(step.depth.min(4)) + &name, stretches, value)
 }
 
 pub(super) fn waterfall(w: &System<'_>, path: &str, cells: usize) -> Option<Picture> {

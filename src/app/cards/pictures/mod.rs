@@ -28,6 +28,7 @@ pub(crate) enum View {
     Capacity,
     Backlog,
     Waterfall,
+    Time,
 }
 
 /// Those of a card that have something to show, the most fitting first. `room` is in cells and lines.
@@ -70,6 +71,7 @@ pub(crate) fn of(facts: &Assessment, id: &CardId, row: Option<&Row>, room: (usiz
         Subject::Lock(lock) => vec![(None, plans::lease(w, *lock, cells))],
         Subject::Calls(_) => vec![
             (None, calls::amplification(w, path, cells)),
+            (Some(View::Time), calls::request_time(w, path, cells)),
             (Some(View::Waterfall), calls::waterfall(w, path, cells)),
             (
                 Some(View::Capacity),

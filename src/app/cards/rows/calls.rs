@@ -3,8 +3,10 @@
 use super::prelude::*;
 use crate::app::cards::PAGE;
 use crate::evaluation::assessment::tables::calls::calls;
+use crate::evaluation::numbers::latency::objective::floors;
 use crate::evaluation::numbers::served::Model;
 use crate::evaluation::questions::graph::Kind;
+use crate::model::system::FieldRef;
 use crate::model::system::callees::EdgeKind;
 
 pub(in crate::app::cards) struct Line {
@@ -118,6 +120,7 @@ fn cells(w: &System<'_>, line: &Line, at: &str, to: &str) -> Vec<Row> {
         () => Rank::More,
     };
     let pool = path("max_concurrency");
+    let has_twin = w.calls_from(&from).filter(|own| own.callee().is_some_and(|to| *to.id == line.to.0)).count() > 1;
     let mut rows = vec![
         per_request(w, line, at, to).when(kind != EdgeKind::Webhook),
         field("batch", "Batch", format!("How many items does {from} send to {to} in one call?")).when(is_batched),
@@ -167,10 +170,16 @@ fn cells(w: &System<'_>, line: &Line, at: &str, to: &str) -> Vec<Row> {
             .when(waits && line.to.1.takes_calls() && w.calls_from(&from).count() > 1),
         field("idempotency.window", "Key kept", format!("How long does {to} keep an idempotency key of {from}?"))
             .ranked(if is_keyed { Rank::Shown } else { Rank::More }),
+        field("latency.p50", "Call time", format!("How long does this call of {from} to {to} usually take?"))
+            .drawn(View::Time)
+            .when(waits && has_twin),
+        field("latency.p99", "p99", format!("Within which time do 99% of these calls of {from} to {to} end?"))
+            .drawn(View::Time)
+            .when(b.has(&path("latency"))),
         field("parallel", "Parallel", format!("Does {from} call {to} at the same time as its other callees?"))
             .words(b, &[("yes", "true", "The slowest call counts"), ("no", "false", "The times add up")])
-            .drawn(View::Waterfall)
-            .more(),
+            .drawn(View::Time)
+            .when(waits && order_matters(w, from)),
         Row::new(path("backoff.kind"), "Backoff", format!("How does {from} delay its retries to {to}?"))
             .choosing(b, backoffs)
             .more(),
@@ -186,6 +195,17 @@ fn cells(w: &System<'_>, line: &Line, at: &str, to: &str) -> Vec<Row> {
     ];
     rows.extend(access(w, line, at, to));
     rows
+}
+
+/// Whether the order of the calls of a service decides a latency objective.
+fn order_matters(w: &System<'_>, service: Id) -> bool {
+    w.slos().any(|slo| {
+        let Some((floors, threshold)) = floors(&slo).zip(*slo.stated().threshold()) else { return false };
+        let is_own = |at: FieldRef| at.id.and_then(|id| w.call(&id)?.caller()).is_some_and(|own| *own.id == service);
+        floors.least.ms <= threshold.get()
+            && floors.sequential.ms > threshold.get()
+            && floors.sequential.inputs.missing.deciding().iter().any(|input| is_own(input.at))
+    })
 }
 
 /// Whether the calls to a store read or write. Those that only some requests make rarely have the mix of the workload.

@@ -103,6 +103,9 @@ pub(super) fn rows(w: &System<'_>, id: Id) -> Vec<Row> {
             .expecting("a size, such as 1 kB")
             .more(),
         field("deadline", "Deadline", format!("After which time do the clients of {name} give up?")).more(),
+        field("attempts", "Attempts", format!("How often does a client of {name} try a request, the first included?"))
+            .offers(&[("1", "No retry"), ("3", "Two retries, as in many SDKs")])
+            .more(),
         Row::new(format!("{at}.entry_service"), "Name", format!("What does the document call the traffic of {name}?"))
             .showing(Some(id.to_string()))
             .takes("a name, such as users or events", move |draft, text| {

@@ -8,7 +8,9 @@ use crate::evaluation::questions::{Known, fields};
 /// Adds those of a card under its "More".
 pub(in crate::app::cards) fn add(rows: &mut Vec<Row>, b: &Brief, facts: &Assessment, id: &CardId) {
     for path in stated(b, &id.subject).into_iter().filter(|_| id.time == Time::Today) {
-        rows.push(of_field(b, &path).more());
+        if rows.iter().all(|row| row.path != path) {
+            rows.push(of_field(b, &path).more());
+        }
     }
     for path in facts.required_answers() {
         // These have their row on the card of the goals.
@@ -29,10 +31,8 @@ fn stated(b: &Brief, subject: &Subject) -> Vec<String> {
         Subject::Store(id) => {
             let operations = b.dataset.get(id).into_iter().flat_map(|d| d.operation.keys());
             let fields = ["concurrent_writers", "conflict_policy"].map(str::to_owned).into_iter();
-            fields
-                .chain(operations.map(|own| format!("operation.{own}.idempotent")))
-                .map(|field| format!("dataset.{id}.{field}"))
-                .collect_vec()
+            let of_operation = |own| ["idempotent", "consistency"].map(|field| format!("operation.{own}.{field}"));
+            fields.chain(operations.flat_map(of_operation)).map(|field| format!("dataset.{id}.{field}")).collect_vec()
         }
         _ => Vec::new(),
     };

@@ -284,6 +284,13 @@ fn timing(d: &DatasetView<'_>, is_replicated: bool, is_broker: bool) -> Vec<Row>
             ])
             .when(lags),
     ];
+    if has_leader && is_replicated && !is_broker {
+        rows.push(
+            field("replica_reads", "On replicas", format!("Which share of the reads of {id} do its replicas answer?"))
+                .offers(&[("100%", "The leader only writes"), ("50%", "The leader answers the other half")])
+                .more(),
+        );
+    }
     if has_leader && is_replicated {
         let is_manual = machine.writes == Writes::ByHand;
         let known = machine.longest_pause(d).map(|ms| crate::evaluation::numbers::outcome::pause_in_words(d, ms));

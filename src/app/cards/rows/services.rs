@@ -3,6 +3,7 @@
 use super::prelude::*;
 use crate::app::cards::PAGE;
 use crate::model::brief::{LimitScope, ResourceLimitKind};
+use crate::model::system::facts::CallView;
 
 pub(super) fn rows(w: &System<'_>, page: usize) -> Vec<Row> {
     let b = w.written();
@@ -43,6 +44,14 @@ fn service(w: &System<'_>, id: Id) -> Vec<Row> {
         field("availability", "Uptime", format!("Which availability does {id} have today?")).more(),
     ];
     rows.splice(4..4, when_busy(w, id));
+    let active =
+        [("all", "false", "They share the load"), ("one", "true", "A leader or a singleton; the others stand by")];
+    rows.push(
+        field("single_active", "Active", format!("How many instances of {id} work at a time?"))
+            .words(b, &active)
+            .more(),
+    );
+    rows.extend(shared_pool(w, id));
     if places::has_zones(b) && b.region.len() == 1 && !b.has(&format!("{at}.sites")) {
         let path = format!("{at}.placement");
         let is_everywhere = b.get(&path).is_none_or(|all| all.to_string().contains('*'));
@@ -172,6 +181,53 @@ fn when_busy(w: &System<'_>, id: Id) -> Option<Row> {
         ("rejected", "false", "At once, as by a concurrency limit"),
     ];
     Some(Row::field(w.written(), format!("limit.{limit}.waits"), "If busy", question).words(w.written(), &words))
+}
+
+/// One pool for several calls of a service: its size, and the callees or calls that use it.
+fn shared_pool(w: &System<'_>, id: Id) -> Option<Row> {
+    let b = w.written();
+    let awaited = w.calls_from(&id).filter(CallView::is_awaited);
+    let calls: Vec<(Id, Id)> = awaited.filter_map(|call| Some((*call.id, *call.callee()?.id))).collect_vec();
+    if calls.len() < 2 {
+        return None;
+    }
+    let stated = b.limit.iter().find(|(_, own)| own.service.as_deref() == Some(&id) && own.calls.is_some());
+    let name = stated.map_or_else(|| parts::free_id(b, "limit", &format!("{id}-pool")), |(name, _)| name.to_string());
+    let at = format!("limit.{name}");
+    let (size, users) = (format!("{at}.limit"), format!("{at}.calls"));
+    let shown = stated.and_then(|(_, own)| {
+        let (size, named) = (typed::stated(b, &size)?, own.calls.as_ref()?);
+        Some(if named.len() == calls.len() {
+            size
+        } else {
+            format!("{size} for {}", named.iter().map(|own| own.id.text()).collect_vec().join(", "))
+        })
+    });
+    let question = format!("How large is the pool that several calls of one instance of {id} share?");
+    let row = Row::new(&size, "Shared pool", question).showing(shown).takes(
+        "a number, or 50 for a, b",
+        move |draft, text| {
+            let (count, names) = text.split_once(" for ").unwrap_or((text, ""));
+            let mut chosen =
+                if names.is_empty() { calls.iter().map(|(call, _)| call.text()).collect_vec() } else { Vec::new() };
+            for name in if names.is_empty() { Vec::new() } else { typed::names(names)? } {
+                let before = chosen.len();
+                chosen.extend(
+                    calls.iter().filter(|(call, to)| *name == **call || *name == **to).map(|(call, _)| call.text()),
+                );
+                if chosen.len() == before {
+                    let known: indexmap::IndexSet<Id> = calls.iter().map(|(_, to)| *to).collect();
+                    return Err(Error::unexpected(
+                        &name,
+                        format!("a callee of {id}: {}", crate::text::join(known, "or")),
+                    ));
+                }
+            }
+            counts::enter_for_instance(draft, &size, id, count)?;
+            draft.set(&users, chosen)
+        },
+    );
+    Some(row.within(&at, &[("service", &id), ("kind", "pool"), ("scope", "instance")]).owning([at]).more())
 }
 
 fn threads(b: &Brief, id: Id) -> Row {

@@ -1,6 +1,7 @@
 //! Properties of all rows, on seeded walks and on every product of the catalogue.
 
 mod edits;
+mod facts;
 mod words;
 
 use crate::sweep::rounds;
@@ -216,14 +217,18 @@ fn an_answer_stores_only_what_its_row_shows_and_changes_no_other_row() {
             for other in
                 before.iter().filter(|own| !own.value.is_empty() && !own.answers(&row.path) && !row.answers(&own.path))
             {
-                let changed = after.iter().find(|own| own.key() == other.key() && own.value != other.value);
+                // Options can differ in name for one stored value: without a standby, PostgreSQL's `local` is its `on`.
+                let values = |row: &Row| row.chosen().map(|place| row.options()[place].set.clone());
+                let is_renamed =
+                    |own: &Row| values(own).is_some_and(|set| !set.is_empty() && Some(set) == values(other));
+                let changed =
+                    after.iter().find(|own| own.key() == other.key() && own.value != other.value && !is_renamed(own));
                 let is_asked = PLACES.contains(&row.header) && PLACES.contains(&other.header)
                     || row.header == format!("Own {}", other.header);
-                wrong.extend(
-                    changed.filter(|_| !is_asked).map(|own| {
-                        format!("{} changes {} from {} to {}", row.header, own.key(), other.value, own.value)
-                    }),
-                );
+                wrong.extend(changed.filter(|_| !is_asked).map(|own| {
+                    let (key, edits) = (own.key(), &answer.edits);
+                    format!("{} changes {key} from {} to {}: {edits:?}", row.header, other.value, own.value)
+                }));
             }
             let mut questions = BTreeSet::new();
             wrong.extend(

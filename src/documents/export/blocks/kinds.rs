@@ -159,7 +159,7 @@ pub(in crate::documents::export) static BLOCKS: &[BlockKind] = &[
         .of_part(parts::replication),
     block("sites", sites::sites).variable("sites"),
     block("shard-keys", proposals::shard_keys).heading("Shard keys"),
-    block("timeouts", |p| design::calls(p, |_| true))
+    block("timeouts", |p| paragraphs([design::calls(p, |_| true), design::request_times(p)]))
         .heading("Timeouts, retries and idempotency")
         .variable("timeouts_retries")
         .of_part(parts::timeouts),

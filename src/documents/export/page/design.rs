@@ -6,9 +6,9 @@ use crate::documents::export::block::Table;
 use crate::documents::export::escape::{code, markdown};
 use crate::evaluation::assessment::risks::{Risk, is_unsafe_repeat};
 use crate::evaluation::assessment::tables::calls::{self, CallRow, Repeat};
-use crate::evaluation::assessment::tables::coordination;
 use crate::evaluation::assessment::tables::quorums::{Comparison, comparisons};
 use crate::evaluation::assessment::tables::stores::{self, Store};
+use crate::evaluation::assessment::tables::{coordination, request_times};
 use crate::evaluation::rules::Topic;
 use crate::evaluation::rules::wording::deepest_call;
 use crate::model::system::FieldRef;
@@ -16,6 +16,7 @@ use crate::order::Order;
 
 const STORES: usize = 12;
 const CALLS: usize = 16;
+const WORKLOADS: usize = 3;
 const QUORUMS: usize = 2;
 
 /// The first rows of a long table, in their order. Those with a risk are kept before others.
@@ -97,6 +98,10 @@ pub(in crate::documents::export) fn calls(p: &Page<'_>, wanted: impl Fn(&CallRow
     });
     let list = table(["Call", "Peak", "Timeout", "Attempts", "Retry amplification", "Safe to repeat"], rows);
     paragraphs([list, p.more(omitted, "call", "timeouts-and-retries")])
+}
+
+pub(in crate::documents::export) fn request_times(p: &Page<'_>) -> String {
+    paragraphs(request_times::request_times(p.system()).into_iter().take(WORKLOADS).map(|text| p.sentence(text)))
 }
 
 /// As a block of its own, also the calls that may be repeated.

@@ -42,9 +42,11 @@ pub(super) fn delayed(w: &System<'_>, result: &Served) -> Option<Phrase> {
 }
 
 fn keeps_failing_messages(q: &QueueView<'_>) -> bool {
-    *q.stated().dlq() != Some(true)
-        && !matches!(q.stated().max_receives(), Some(Or::A(_)))
-        && q.delivery().value != Some(Delivery::AtMostOnce)
+    let is_endless = match q.stated().max_receives() {
+        Some(most) => most.value().is_none(),
+        None => *q.stated().dlq() != Some(true),
+    };
+    is_endless && q.delivery().value != Some(Delivery::AtMostOnce)
 }
 
 /// Whether only some messages of a log fail, and nothing is stated that sets them aside.

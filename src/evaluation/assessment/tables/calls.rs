@@ -147,10 +147,12 @@ impl ByWorkloads {
     fn new(w: &System<'_>) -> Self {
         let mut groups = vec![vec![Above::default(); w.network().parts.len()]; w.graph.flows.len()];
         for (flow, above) in w.graph.flows.iter().zip(&mut groups) {
-            for reach in flow.workloads.iter().map(|workload| &w.graph.reach[*workload]) {
-                if let Some(entry) = reach.entry {
-                    above[entry].add(Above { rates: [reach.rate; 3], ..Above::default() });
-                }
+            for (x, reach) in flow.workloads.iter().filter_map(|place| w.workloads().zip(&w.graph.reach).nth(*place)) {
+                let Some(entry) = reach.entry else { continue };
+                let attempts = x.attempts_made();
+                let retried = reach.rate * f64::from(attempts);
+                let factors = if attempts > 1 { vec![attempts] } else { Vec::new() };
+                above[entry].add(Above { factors, rates: [reach.rate, retried, retried], ..Above::default() });
             }
         }
         Self(groups)

@@ -10,6 +10,7 @@ pub(crate) mod goals;
 pub(crate) mod limits;
 pub(crate) mod partitions;
 pub(crate) mod quorums;
+pub(crate) mod request_times;
 pub(crate) mod safeguards;
 pub(crate) mod stores;
 pub(crate) mod test_plan;

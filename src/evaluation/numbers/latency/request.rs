@@ -6,21 +6,21 @@ use crate::evaluation::numbers::prelude::*;
 number! {
     "D60" "request-latency" "least request latency", compute;
     formula "client RTT + own time + calls (RTT + time of the callee; the slowest if parallel, the sum if in sequence) + commit";
-    assumes "medians are added; each caller uses the nearest instance; times that are not stated are 0; no queueing, no retries";
+    assumes "each time is its median, or a stated tail for that share of the requests; each caller uses the nearest instance; times that are not stated are 0; no queueing, no retries";
     Lower "TAIL";
-    LEAST = "" "least request latency" Lower "Median time of the slowest requests that the latency objective covers.";
+    LEAST = "" "least request latency" Lower "The time that more requests reach than the latency objective allows.";
     SEQUENTIAL = "sequential" "latency, calls in sequence" Lower "The same if calls whose order is not stated run one after the other.";
 }
 
 fn compute(slo: &SloView<'_>, out: &mut Figures) {
-    let Some(floors) = floors(slo).filter(|floors| floors.sequential.time.is_stated()) else { return };
+    let Some(floors) = floors(slo).filter(|floors| floors.are_known()) else { return };
     let (least, sequential) = (&floors.least, &floors.sequential);
     let threshold = slo.stated().threshold().map(|limit| Amount::Ms(limit.get()));
-    out.push(&LEAST, &slo.at, Amount::Ms(least.time.ms), &least.inputs())
+    out.push(&LEAST, &slo.at, Amount::Ms(least.ms), &least.trace())
         .aim(threshold)
         .tell(|| least.cause(slo.system()).into_string());
-    if sequential.time.ms > least.time.ms {
-        out.push(&SEQUENTIAL, &slo.at, Amount::Ms(sequential.time.ms), &sequential.inputs())
+    if sequential.ms > least.ms {
+        out.push(&SEQUENTIAL, &slo.at, Amount::Ms(sequential.ms), &sequential.trace())
             .tell(|| sequential.cause(slo.system()).into_string());
     }
 }

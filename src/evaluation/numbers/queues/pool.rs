@@ -21,7 +21,7 @@ pub(in crate::evaluation::numbers) struct Pool {
 /// The queues of a service with so many servers. A balancer that looks at the load or takes turns keeps the queues of the
 /// instances level, so that they are nearly one.
 pub(crate) fn separate_queues(s: &ServiceView<'_>, servers: u32, t: &mut Provenance) -> u32 {
-    let replicas = s.stated().replicas().unwrap_or(1).min(servers.into());
+    let replicas = s.active_instances().unwrap_or(1).min(servers.into());
     // Consumers take their messages from one queue, unless partitions divide it.
     let shares_queue = s.stated().balancing().is_none() && s.only_consumes() && s.most_readers().is_none();
     if replicas < 2 || shares_queue || !matches!(t.take(s.balancing()), Some(Balancing::Random | Balancing::Hash)) {

@@ -28,6 +28,8 @@ pub(crate) enum GateKind {
     },
     /// The pool of one call.
     Pool,
+    /// The pool of several calls.
+    SharedPool,
     Crash,
 }
 
@@ -53,6 +55,26 @@ pub(crate) struct Passage {
     pub share: f64,
     /// The part of the calls and of the copies that the need and the supply are for, if that is the farthest region.
     pub farthest: Option<FarCalls>,
+}
+
+/// The attempts of one call, or of several that share a pool.
+#[derive(Debug, Clone, Copy, Default)]
+pub(crate) struct Traffic {
+    pub per_s: f64,
+    /// The mean time of one.
+    pub attempt_ms: f64,
+}
+
+impl Traffic {
+    /// The attempts in flight, by Little's law.
+    pub fn busy(self) -> f64 {
+        if self.per_s > 0.0 { self.per_s * self.attempt_ms / 1000.0 } else { 0.0 }
+    }
+
+    pub fn with(self, other: Self) -> Self {
+        let per_s = self.per_s + other.per_s;
+        Self { per_s, attempt_ms: if per_s > 0.0 { 1000.0 * (self.busy() + other.busy()) / per_s } else { 0.0 } }
+    }
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -89,7 +111,7 @@ impl Gate {
             _ if measured.is_some() => Unit::Measured(measured.map(amount)?),
             (_, Or::B(_)) => Unit::PerSecond,
             (K::Threads, _) if *l.stated().waits() == Some(true) => Unit::Pool,
-            (K::Pool, _) if l.used_by().is_some() => Unit::Pool,
+            (K::Pool, _) if l.is_of_calls() => Unit::Pool,
             // The pool of a service with several callees belongs to an unknown one of them.
             (K::Pool, _) if l.system().calls_from(l.stated().service().as_ref()?).next().is_some() => return None,
             _ => Unit::InFlight,
@@ -100,8 +122,9 @@ impl Gate {
             K::Descriptors => "descriptors",
             K::Quota | K::Partition => "slots",
         };
+        let rejects = *l.stated().waits() == Some(false);
         Some(Self {
-            kind: GateKind::Resource { rejects: *l.stated().waits() == Some(false) },
+            kind: if l.sharers().is_empty() { GateKind::Resource { rejects } } else { GateKind::SharedPool },
             at: l.at.field("limit"),
             size: amount(limit),
             unit,

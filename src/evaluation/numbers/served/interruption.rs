@@ -39,6 +39,9 @@ pub(crate) fn steering_ms(w: &System<'_>, world: &World, t: &mut Provenance) -> 
 
 /// The largest share of a workload that enters at the lost instances of a service. Clients use their own region.
 pub(crate) fn misdirected(w: &System<'_>, world: &World, state: &State, entry: usize) -> f64 {
+    if state.conditions[entry].changes_over {
+        return 1.0;
+    }
     let lost = 1.0 - state.conditions[entry].left;
     if let Some(s) = w.service_at(entry).filter(|s| s.stated().sites().is_some()) {
         let gone = [&losses(world, &s.at).0[..], &state.abandoned].concat();
@@ -80,6 +83,14 @@ pub(crate) fn misdirected_below(w: &System<'_>, state: &State, entry: usize) -> 
                 let (link, calls) = (&model.links[edge], source.uses[edge].warm);
                 let callee = link.edge.to;
                 let left = state.conditions[callee].left;
+                // No other instance answers a retry before a standby has taken over.
+                if state.conditions[callee].changes_over
+                    && link.edge.kind == EdgeKind::Waits
+                    && !link.policy.is_optional
+                {
+                    succeeds[caller] *= 1.0 - calls.min(1.0);
+                    continue;
+                }
                 // A service without any instance is down, whatever the routing.
                 if model.at[callee].kind != "service" || left <= 0.0 || !is_single(link) {
                     continue;

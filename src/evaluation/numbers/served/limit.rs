@@ -134,6 +134,10 @@ impl Limit {
         matches!(self.cause, Cause::Gate { gate, is_moot: false, .. } if gate.unit == Unit::Pool && !self.is_chance)
     }
 
+    pub(super) fn is_shared_pool(&self) -> bool {
+        matches!(self.cause, Cause::Gate { gate, .. } if gate.kind == GateKind::SharedPool)
+    }
+
     /// Whether it is full of requests that never end.
     pub(super) fn waits_for_ever(&self) -> bool {
         matches!(self.cause, Cause::Gate { passage, .. } if passage.need.is_infinite())
@@ -214,6 +218,7 @@ impl Limit {
             Cause::Capacity { utilisation, .. } => phrase!("{id} is at {} of its capacity", whole_percent(utilisation)),
             Cause::Gate { gate, passage, .. } if gate.counts_time() && passage.need.is_finite() => {
                 let owner = match self.edge.and_then(|edge| callee_of(w, edge)) {
+                    Some(_) if gate.kind == GateKind::SharedPool => phrase!("the shared pool of {id}"),
                     Some(callee) if passage.farthest.is_some() => {
                         phrase!("in the farthest region, the pool of {id} for {}", callee.name())
                     }
@@ -265,6 +270,9 @@ impl Limit {
             Cause::Gate { gate, passage, per_s: rate, ms, stall, .. } => {
                 let Passage { need, supply, .. } = passage;
                 let (subject, has) = match self.edge {
+                    Some(_) if gate.kind == GateKind::SharedPool => {
+                        (phrase!("{id} makes {}", per_s(rate)), phrase!("the shared pool of {id}"))
+                    }
                     Some(edge) => (phrase!("{id} calls {} at {}", to(edge), per_s(rate)), Phrase::from("the pool")),
                     None => (phrase!("{id} gets {}", per_s(rate)), Phrase::of(id)),
                 };
@@ -278,6 +286,9 @@ impl Limit {
                         phrase!("{} requests/s that need {}", amount(rate * stall.share), awaited.unwrap_or(id)),
                         stall.ms,
                     ),
+                    Some(stall) if !Model::of(w).sharers(stall.edge).is_empty() => {
+                        (phrase!("{} requests/s that need its shared pool", amount(rate * stall.share)), stall.ms)
+                    }
                     Some(stall) => {
                         (phrase!("{} calls/s to {}", show_short(rate * stall.share), to(stall.edge)), stall.ms)
                     }
@@ -285,6 +296,7 @@ impl Limit {
                         Some(far) => {
                             (phrase!("{} requests/s in the farthest region", show_short(rate * far.share)), far.ms)
                         }
+                        None if gate.kind == GateKind::SharedPool => (phrase!("{} calls/s", show_short(rate)), ms),
                         None => (phrase!("{} requests/s", show_short(rate)), ms),
                     },
                 };
@@ -388,7 +400,7 @@ impl Limit {
                     t.take(pooled.max_pending());
                 }
                 of_call(waiting.filter(|_| !world.slow.is_empty()), &mut t);
-                (own.map_or(part, |call| call.at), gate.at)
+                (own.filter(|_| gate.kind != GateKind::SharedPool).map_or(part, |call| call.at), gate.at)
             }
             Cause::Ceiling { ceiling, .. } => {
                 let d = part.id.and_then(|id| w.dataset(&id));
@@ -416,7 +428,7 @@ impl Limit {
         // A factor says nothing without the time that it multiplies.
         for (slow, _) in world.slow.iter().filter(|(_, how)| matches!(how, Slowdown::Factor(_))) {
             let timed = w.network().part(slow).map(|slow| &Model::of(w).parts[slow]);
-            if timed.is_some_and(|own| own.work_ms == 0.0 && own.percentiles.is_empty()) {
+            if timed.is_some_and(|own| !own.is_timed()) {
                 t.wait_for(slow.field("latency.p50"));
             }
         }

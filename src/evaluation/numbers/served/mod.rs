@@ -23,7 +23,7 @@ mod writes;
 
 pub(crate) use causes::{Culprit, Lacking};
 pub(crate) use fields::unread;
-pub(crate) use gate::{Gate, GateKind, Unit, busy_for, slots_for};
+pub(crate) use gate::{Gate, GateKind, Traffic, Unit, busy_for, slots_for};
 pub(crate) use interruption::{misdirected, misdirected_below, rediscovery, steering_ms, unnoticed_ms};
 pub(crate) use limit::{Cause, Harm, Limit, load_inputs};
 pub(crate) use model::Model;

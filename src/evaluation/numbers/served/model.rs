@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::gate::{Gate, Unit};
+use super::gate::{Gate, GateKind, Unit};
 use super::policy::Policy;
 use super::scaling::Autoscaler;
 use super::source::Source;
@@ -12,6 +12,7 @@ use crate::evaluation::numbers::prelude::*;
 use crate::model::system::callees::EdgeKind;
 use crate::model::system::load::Routes;
 use crate::model::system::network::{Edge, Network};
+use crate::model::system::percentiles::Percentiles;
 
 /// The bound on the requests that wait at a part. Without one, an overload makes every request time out.
 #[derive(Debug, Clone, Copy)]
@@ -44,6 +45,8 @@ pub(super) struct Part {
     pub blocked_ms: f64,
     /// Its stated latencies, each with the share of the requests that take longer.
     pub percentiles: Vec<(f64, f64)>,
+    /// The mean time of the calls to it, where some of them state their own latency.
+    pub called_ms: Option<f64>,
     pub time_limit: Option<f64>,
     /// The multiple of its capacity that works under a backlog: more with autoscaling, less with idle instances.
     pub under_backlog: Option<f64>,
@@ -75,12 +78,22 @@ pub(super) struct Part {
     pub edges: std::ops::Range<usize>,
 }
 
+impl Part {
+    pub fn is_timed(&self) -> bool {
+        self.work_ms > 0.0 || !self.percentiles.is_empty() || self.called_ms.is_some()
+    }
+}
+
 #[derive(Debug)]
 pub(super) struct Link {
     pub edge: Edge,
     pub policy: Policy,
     /// The items that one call carries.
     pub batch: f64,
+    /// The latencies that its call states itself, as those of a part.
+    pub percentiles: Vec<(f64, f64)>,
+    /// The other edges with which it shares a pool.
+    pub sharers: Vec<usize>,
 }
 
 #[derive(Debug)]
@@ -107,7 +120,8 @@ impl Model {
             .enumerate()
             .map(|(i, at)| Part { edges: network.leaving(i), ..part(w, at) })
             .collect_vec();
-        let links: Vec<Link> = network.edges.iter().map(|edge| link(w, network, *edge)).collect_vec();
+        let mut links: Vec<Link> = network.edges.iter().map(|edge| link(w, network, *edge)).collect_vec();
+        find_sharers(&mut links, network);
         let routes = Arc::clone(w.routes());
         let sources = routes.sources.iter().map(|route| Source::new(w, &routes, route, &links)).collect_vec();
         for holder in routes.parts.iter().filter_map(|part| part.held_by) {
@@ -208,6 +222,11 @@ impl Model {
     /// The limiters and the pool of an edge.
     pub fn gates_of_edge(&self, edge: usize) -> &[Gate] {
         &self.links[edge].policy.gates
+    }
+
+    /// The other edges with which an edge shares a pool.
+    pub fn sharers(&self, edge: usize) -> &[usize] {
+        &self.links[edge].sharers
     }
 
     /// The caches that answer a part of the calls of an edge.
@@ -333,9 +352,9 @@ fn part(w: &System<'_>, at: &FieldRef) -> Part {
                 ..own.unwrap_or_default()
             }
         }),
-        "cache" => {
-            w.cache(id).map(|c| Part { percentiles: percentiles(c.stated().latency().as_ref()), ..Part::default() })
-        }
+        "cache" => w
+            .cache(id)
+            .map(|c| Part { percentiles: Percentiles::of(c.stated().latency().as_ref()).points(), ..Part::default() }),
         _ => w.queue(id).map(|q| Part {
             capacity: q.throughput().map(|found| found.per_s),
             in_flight: (q.parallelism().into_iter().filter_map(|(_, count)| count.value).min())
@@ -361,15 +380,10 @@ fn coordinator_of<'a>(d: &DatasetView<'a>) -> Option<DatasetView<'a>> {
     if all.len() == 1 { all.pop() } else { None }
 }
 
-fn percentiles(latency: Option<&Latency>) -> Vec<(f64, f64)> {
-    let all = latency.iter().flat_map(|own| [(own.p50, 0.5), (own.p99, 0.01), (own.p999, 0.001)]).collect_vec();
-    all.into_iter().filter_map(|(time, share)| Some((time?.get(), share))).filter(|(ms, _)| *ms > 0.0).collect_vec()
-}
-
 fn of_service(s: &ServiceView<'_>) -> Part {
     let (w, stated) = (s.system(), s.stated());
-    let replicas = stated.replicas().unwrap_or(1) as f64;
-    let limits = w.limits_of(s.id).filter(|l| l.used_by().is_none()).filter_map(|l| Gate::of_limit(&l));
+    let replicas = s.active_instances().unwrap_or(1) as f64;
+    let limits = w.limits_of(s.id).filter(|l| !l.is_of_calls()).filter_map(|l| Gate::of_limit(&l));
     let reaching = w.workloads().enumerate().filter(|(place, _)| w.graph.reaches(*place, s.id)).map(|(_, x)| x);
     let readiness =
         stated.readiness().iter().filter(|probe| probe.enabled != Some(false)).map(|probe| &probe.depends_on);
@@ -395,7 +409,8 @@ fn of_service(s: &ServiceView<'_>) -> Part {
         },
         work_ms: s.busy_time().map_or(0.0, |time| time.ms),
         blocked_ms: s.blocked_ms(),
-        percentiles: percentiles(stated.latency().as_ref()),
+        percentiles: s.latency().points(),
+        called_ms: s.time_of_calls().map(|held| held.ms),
         time_limit: stated.time_limit().map(Span::get),
         deaf: stated.not_listening().map_or(0.0, |deaf| (deaf as f64 / replicas).min(1.0)),
         gates: w
@@ -500,5 +515,18 @@ fn link(w: &System<'_>, network: &Network, edge: Edge) -> Link {
         _ => false,
     };
     let batch = edge.call.and_then(|number| *w.call_at(number)?.stated().batch()).unwrap_or(1) as f64;
-    Link { edge, policy, batch }
+    let timed = edge.call.and_then(|number| w.call_at(number)).filter(CallView::has_own_latency);
+    let percentiles = timed.map(|call| call.latency().points()).unwrap_or_default();
+    Link { edge, policy, batch, percentiles, sharers: Vec::new() }
+}
+
+fn find_sharers(links: &mut [Link], network: &Network) {
+    let pool =
+        |link: &Link| link.policy.gates.iter().find(|gate| gate.kind == GateKind::SharedPool).map(|gate| gate.at);
+    for edge in 0..links.len() {
+        if let Some(own) = pool(&links[edge]) {
+            let others = network.leaving(links[edge].edge.from).filter(|other| *other != edge);
+            links[edge].sharers = others.filter(|other| pool(&links[*other]) == Some(own)).collect_vec();
+        }
+    }
 }

@@ -1,10 +1,10 @@
 //! The way of one call through its timeout, attempts and breaker.
 
-use super::gate::{FarCalls, Gate, Passage, Unit};
+use super::gate::{FarCalls, Gate, GateKind, Passage, Traffic, Unit};
 use super::reply::{Reply, Stall, either};
 use crate::evaluation::numbers::distance::{Farthest, mean_trip_ms};
 use crate::evaluation::numbers::prelude::*;
-use crate::model::system::wait::{left_for, wait_of};
+use crate::model::system::wait::{most_left_for, wait_of};
 
 /// A breaker that takes longer to open does not hide a failure, ms.
 const BREAKER_MS: f64 = 10_000.0;
@@ -83,6 +83,20 @@ impl Policy {
         Self { timeout: timeout.map_or(f64::INFINITY, Span::get), ..Self::default() }
     }
 
+    /// A client repeats a request after an error and after its deadline.
+    pub fn of_clients(x: &WorkloadView<'_>) -> Self {
+        let attempts = f64::from(x.attempts_made());
+        let retries = attempts > 1.0;
+        Self {
+            attempts,
+            budget: attempts,
+            retries_errors: retries,
+            retries_timeouts: retries,
+            may_retry_timeouts: retries,
+            ..Self::waiting_for(*x.stated().deadline())
+        }
+    }
+
     pub fn of(c: &CallView<'_>) -> Self {
         let (w, stated, retry, t) = (c.system(), c.stated(), c.retry(), &mut Provenance::new());
         let timeout = if let Some(Or::A(timeout)) = stated.timeout() { timeout.get() } else { f64::INFINITY };
@@ -91,7 +105,7 @@ impl Policy {
         let limits = stated.deadline().is_some() || own > 1 && stated.backoff().is_some();
         let wait = limits.then(|| wait_of(c, t)).flatten();
         let inherited =
-            (c.deadline_source().value == Some(DeadlineSource::Inherit)).then(|| left_for(w, c, t)).flatten();
+            (c.deadline_source().value == Some(DeadlineSource::Inherit)).then(|| most_left_for(w, c, t)).flatten();
         let deadline = wait.and_then(|wait| wait.deadline).or(inherited.map(|(ms, _)| ms)).unwrap_or(f64::INFINITY);
         let delayed = wait.filter(|_| own > 1 && stated.backoff().is_some());
         let delays_ms = delayed.and_then(|wait| crate::formulas::backoff::call_time(own, 1.0, &wait.backoff).ok());
@@ -103,8 +117,7 @@ impl Policy {
         });
         let limiters = c.limiters().filter_map(|l| Gate::of_limiter(&l));
         let of_caller = stated.from().iter().flat_map(|from| w.limits_of(from));
-        let limits =
-            of_caller.filter(|l| l.used_by().is_some_and(|by| by.id == c.id)).filter_map(|l| Gate::of_limit(&l));
+        let limits = of_caller.filter(|l| l.is_used_by(c)).filter_map(|l| Gate::of_limit(&l));
 
         Self {
             timeout: timeout.min(deadline),
@@ -133,9 +146,12 @@ impl Policy {
     }
 
     /// The share of the attempts that pass its gates, and the share that waits for a full pool.
-    pub fn admits(&self, per_s: f64, attempt_ms: f64, left: f64, far: Option<FarCalls>) -> (f64, f64) {
+    /// `others` are the attempts of the calls with which it shares a pool.
+    pub fn admits(&self, own: Traffic, others: Traffic, left: f64, far: Option<FarCalls>) -> (f64, f64) {
         self.gates.iter().fold((1.0, 0.0), |(passed, queued), gate| {
-            let Passage { need, supply, share, farthest } = gate.pass_calls(per_s * passed, attempt_ms, left, far);
+            let own = Traffic { per_s: own.per_s * passed, ..own };
+            let (all, far) = if gate.kind == GateKind::SharedPool { (own.with(others), None) } else { (own, far) };
+            let Passage { need, supply, share, farthest } = gate.pass_calls(all.per_s, all.attempt_ms, left, far);
             // The calls that wait for a pool hold their threads, unless their number is limited.
             let places = supply / gate.size * self.pending;
             let all_calls = need / farthest.map_or(1.0, |far| far.share);

@@ -2,6 +2,8 @@
 
 use super::model::Link;
 use super::policy::Policy;
+use super::reply::{Reply, Stall};
+use crate::evaluation::numbers::latency::calls::{Stragglers, stragglers};
 use crate::evaluation::numbers::prelude::*;
 use crate::model::system::callees::EdgeKind;
 use crate::model::system::load::{self, Routes, Use};
@@ -25,6 +27,8 @@ pub(super) struct Source {
     /// By part: whether its requests arrive there, and whether they fail without it.
     pub reaches: Vec<bool>,
     pub needs: Vec<bool>,
+    /// By call of the file; empty if no call is made in parallel to itself.
+    stragglers: Vec<Stragglers>,
 }
 
 impl Source {
@@ -41,9 +45,10 @@ impl Source {
             uses: route.uses.clone(),
             reaches: routes.reached(route, &|_| true),
             needs: routes.reached(route, &is_needed),
+            stragglers: stragglers(w, w.workloads().position(|x| x.at == route.at)),
         };
         if let Some(x) = w.workload(route.at.name()).filter(|x| x.at == route.at) {
-            own.policy = Policy::waiting_for(*x.stated().deadline());
+            own.policy = Policy::of_clients(&x);
             own.variation = x.service_cv().value.unwrap_or(1.0);
             let entry = w.service_at(route.entry).filter(|s| s.at == w.network().parts[route.entry]);
             if entry.is_some_and(|s| !s.service_time_mean().stated()) {
@@ -51,6 +56,16 @@ impl Source {
             }
         }
         own
+    }
+
+    /// The requests that wait for the slowest of the parallel calls of an edge, each of which gets this reply.
+    pub fn stragglers(&self, call: Option<usize>, edge: usize, one: &Reply) -> Stall {
+        match call.and_then(|number| self.stragglers.get(number)) {
+            Some(own) if one.failed < 1.0 => {
+                Stall { share: own.share, ms: own.extra_ms, good: 1.0, retried: (0.0, 0.0), is_random: true, edge }
+            }
+            _ => Stall::default(),
+        }
     }
 
     pub fn is_workload(&self) -> bool {

@@ -11,8 +11,9 @@ use super::world::{Slowdown, World};
 use crate::evaluation::numbers::distance::mean_trip_ms;
 use crate::evaluation::numbers::outcome::{Event, Lack, Outcome, Writes};
 use crate::evaluation::numbers::prelude::*;
+use crate::formulas::capacity::instances_left;
 use crate::model::system::facts::region_of;
-use crate::model::system::loss::{Part, RemainingReplicas};
+use crate::model::system::loss::{Part, RemainingReplicas, lost_places};
 use crate::model::system::network::Edge;
 
 /// Why a part answers nothing.
@@ -35,6 +36,8 @@ pub(crate) struct Condition {
     pub slow: Option<Slowdown>,
     /// Whether its machines are gone or out of reach, so that a call ends only with its timeout.
     pub is_silent: bool,
+    /// Whether it can have lost its only active instance, so that it answers nothing until a standby takes over.
+    pub changes_over: bool,
     /// Whether a dataset answers reads and rejects writes.
     pub only_reads: bool,
     /// The times that a read and a write wait for the replicas that are left in other regions, ms.
@@ -56,6 +59,7 @@ impl Condition {
     fn lose(&mut self, s: &ServiceView<'_>, places: &[Part], machines: u64, stop: Stop) {
         self.left = left_of(s, places, machines);
         self.stop = (self.left == 0.0).then_some(stop);
+        self.changes_over = s.has_one_active() && self.left > 0.0 && (machines > 0 || s.growth_after(places).is_some());
         self.fleet = (0.0 < self.left && self.left < 1.0).then(|| FleetLoss::of(s, places, machines)).flatten();
     }
 }
@@ -91,6 +95,7 @@ pub(super) const HEALTHY: Condition = Condition {
     stop: None,
     slow: None,
     is_silent: false,
+    changes_over: false,
     only_reads: false,
     quorum_ms: [0.0; 2],
     fleet: None,
@@ -125,10 +130,23 @@ fn instances(s: &ServiceView<'_>, lost: u64) -> Option<u64> {
 }
 
 fn left_of(s: &ServiceView<'_>, places: &[Part], machines: u64) -> f64 {
+    if s.has_one_active() {
+        return f64::from(u8::from(has_standby(s, places, machines)));
+    }
     let left = if places.is_empty() { 1.0 } else { s.growth_after(places).map_or(1.0, f64::recip) };
     let left =
         left - (machines > 0).then(|| instances(s, machines)).flatten().map_or(0.0, |all| machines as f64 / all as f64);
     if left < 1e-9 { 0.0 } else { left }
+}
+
+/// Whether a loss leaves any instance of a service of which one is active.
+fn has_standby(s: &ServiceView<'_>, places: &[Part], machines: u64) -> bool {
+    if s.growth_after(places).is_some_and(f64::is_infinite) {
+        return false;
+    }
+    let Some(all) = instances(s, machines) else { return true };
+    let (down, zones) = lost_places(&s.zones(&mut Provenance::new()).unwrap_or_default(), places);
+    instances_left(all, zones.max(1), down) > machines
 }
 
 /// The smallest share of the instances of a service that any case of a failure leaves, without those that come with it.

@@ -244,6 +244,9 @@ pub(crate) fn spread_reads(d: &DatasetView<'_>) -> f64 {
     if d.replication().scheme().value.is_some_and(Scheme::is_multi_writer) {
         return 1.0;
     }
+    if let Some(share) = d.replication().stated().replica_reads() {
+        return share.get();
+    }
     let reads = || d.operations().filter(|o| !o.writes());
     let shares: Option<Vec<(f64, bool)>> =
         reads().map(|o| Some((o.stated().share().as_ref()?.get(), is_near(o.read_path())))).collect();
@@ -283,7 +286,9 @@ fn node_share(d: &DatasetView<'_>, lost: LostReplicas, shares: [[f64; 2]; 2], sh
         && d.partitioning().stated().shards().is_none()
         && r.stated().leader_home().is_none();
     let (spread, leaders) = (spread_reads(d), if splits { left } else { (partitions / groups).clamp(1.0, left) });
-    let avoids_leader = matches!(r.stated().read_path(), Some(ReadPath::Follower | ReadPath::FollowerSession))
+    let names_replicas = r.stated().replica_reads().is_some()
+        || matches!(r.stated().read_path(), Some(ReadPath::Follower | ReadPath::FollowerSession));
+    let avoids_leader = names_replicas
         && r.scheme().value.is_some_and(|scheme| scheme.has_leader() || scheme == Scheme::ExternalManaged);
     let readers = (left - r.idle_standbys() as f64).max(1.0);
     let of_replica = if avoids_leader && leaders == 1.0 && readers > 1.0 {

@@ -7,7 +7,7 @@ use super::row::{Occupancy, Relief, Resource, Row, Weight};
 use crate::evaluation::numbers::distance::Farthest;
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::tolerance::tolerance;
-use crate::evaluation::numbers::served::{BY_CHANCE, Gate, GateKind, Unit, busy_for, losses, slots_for};
+use crate::evaluation::numbers::served::{BY_CHANCE, Gate, GateKind, Traffic, Unit, busy_for, losses, slots_for};
 use crate::model::system::consumers::Bottleneck;
 use crate::model::system::gates::Copies;
 use crate::text::count;
@@ -41,7 +41,7 @@ pub(super) fn of_service(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) ->
         && !s.is_external()
         && all.iter().all(|own| !own.gate.counts_time() || own.gate.unit == Unit::Fatal)
     {
-        let instances = s.stated().replicas().unwrap_or(1) as f64;
+        let instances = s.active_instances().unwrap_or(1) as f64;
         let counted = inbox.iter().filter(|q| q.stated().consumers().is_some()).flat_map(QueueView::parallelism);
         let workers = counted
             .filter_map(|(by, count)| Some((count.at, count.value? as f64, by)))
@@ -66,7 +66,12 @@ pub(super) fn of_service(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) ->
         all.push(guard(None, gate, workers.is_some()));
     }
     for edge in cases.w.network().leaving(part) {
-        all.extend(cases.model.gates_of_edge(edge).iter().map(|gate| guard(Some(edge), *gate, true)));
+        for gate in cases.model.gates_of_edge(edge) {
+            // The first of the calls that share a pool has its row.
+            if gate.kind != GateKind::SharedPool || cases.model.sharers(edge).iter().all(|other| *other > edge) {
+                all.push(guard(Some(edge), *gate, true));
+            }
+        }
     }
     all.iter()
         .filter(|own| own.gate.unit != Unit::Fatal && own.gate.size > 0.0)
@@ -124,10 +129,21 @@ impl Guard<'_> {
         let is_deliberate =
             case.kind == Kind::Degraded && may_fail || case.allows_rejection() && self.gate.kind == GateKind::Limiter;
         // A queue holds back the messages that its consumers cannot take.
-        if is_deliberate && !is_consumer || is_consumer && (case.world.load > 1.0 || !case.world.slow.is_empty()) {
+        if is_deliberate && !is_consumer
+            || is_consumer && (case.world.load > 1.0 || is_stalled && case.kind != Kind::Cold)
+        {
             return None;
         }
         match self.edge {
+            Some(edge) if self.gate.kind == GateKind::SharedPool => {
+                let mut all = Traffic::default();
+                for (per_s, attempt_ms) in
+                    cases.model.sharers(edge).iter().chain([&edge]).map(|own| case.demand.edges[*own])
+                {
+                    all = all.with(Traffic { per_s, attempt_ms });
+                }
+                Some((all.per_s, all.attempt_ms))
+            }
             // A bulkhead is meant to be full while its callee stalls.
             Some(edge) if is_stalled && case.kind != Kind::Cold && cases.model.is_optional(edge) => None,
             Some(edge) => {
@@ -142,13 +158,18 @@ impl Guard<'_> {
     /// The time of a call from the region that is farthest from the callee, if that is longer than the mean. Instances do
     /// not share their pools.
     fn farthest_ms(&self, cases: &Cases<'_>, case: &Case) -> Option<f64> {
-        let edge = self.edge.filter(|_| self.gate.unit == Unit::Pool && self.is_each())?;
+        let edge = self.own_edge().filter(|_| self.gate.unit == Unit::Pool && self.is_each())?;
         let (call, mean) = (cases.w.call_at(cases.w.network().edges[edge].call?)?, case.demand.edges[edge].1);
         // As in the walk, only the loss of a region changes the round trips.
         let loses_region = case.world.events.iter().any(|(event, _)| event.has_region());
         let lost = if loses_region { losses(&case.world, &self.s.at).0 } else { Vec::new() };
         let timeout = call.stated().timeout().as_ref().and_then(Or::value).map_or(f64::INFINITY, |time| time.get());
         Farthest::of(&call, &lost)?.time(mean, timeout)
+    }
+
+    /// Its edge, unless it is the pool of several.
+    fn own_edge(&self) -> Option<usize> {
+        if self.gate.kind == GateKind::SharedPool { None } else { self.edge }
     }
 
     /// Whether it has a copy on each instance that an autoscaler can start.
@@ -227,7 +248,7 @@ impl Guard<'_> {
         }
         self.autoscale(cases, &mut row);
         self.add_waits_for_lost_parts(cases, &mut row);
-        if self.edge.is_some_and(|edge| cases.model.is_optional(edge)) {
+        if self.own_edge().is_some_and(|edge| cases.model.is_optional(edge)) {
             (row.relief, row.weight, row.runs_out_at) = (Some(Relief::Fallback), Weight::Advice, None);
         } else if row.is_exceeded() && !cases.inboxes(self.part).is_empty() {
             super::services::level(cases, self.part, &mut row);
@@ -317,9 +338,10 @@ impl Guard<'_> {
 
     fn subject(&self, cases: &Cases<'_>) -> Subject {
         let network = cases.w.network();
-        let callee = self.edge.and_then(|edge| network.parts[network.edges[edge].to].id);
+        let callee = self.own_edge().and_then(|edge| network.parts[network.edges[edge].to].id);
         let noun = match self.gate.unit {
             _ if self.gate.kind == GateKind::Limiter => "limiter",
+            _ if self.gate.kind == GateKind::SharedPool => "shared pool",
             Unit::PerSecond => "quota",
             Unit::Pool if callee.is_some() => "pool",
             _ => self.gate.noun,

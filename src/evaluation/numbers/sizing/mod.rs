@@ -22,7 +22,7 @@ mod subject;
 
 pub(crate) use cases::is_specific;
 pub(crate) use recovery::Step;
-pub(crate) use row::{NeededRate, Occupancy, Resource, Row, Verdict, Weight};
+pub(crate) use row::{NeededRate, Occupancy, Relief, Resource, Row, Verdict, Weight};
 pub(crate) use subject::{Member, Subject};
 
 use super::prelude::*;

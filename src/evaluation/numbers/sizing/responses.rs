@@ -8,7 +8,7 @@ use crate::text::count;
 
 /// `None` without the bandwidth of a node, the number of instances or the size of a response.
 pub(super) fn row(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> Option<Row> {
-    let (nic, instances) = (cases.w.topology().node_capacity_nic(), (*s.stated().replicas())? as f64);
+    let (nic, instances) = (cases.w.topology().node_capacity_nic(), s.active_instances()? as f64);
     if !nic.stated() || s.is_external() {
         return None;
     }

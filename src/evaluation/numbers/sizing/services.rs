@@ -41,6 +41,9 @@ impl Partitions {
 
 /// The equal units that share the load of a service: its instances, else its stated places.
 fn units(s: &ServiceView<'_>) -> Option<(f64, Member)> {
+    if s.has_one_active() {
+        return Some((1.0, Member::ActiveInstance));
+    }
     if let Some(replicas) = s.stated().replicas().filter(|_| !s.is_external()) {
         return Some((replicas as f64, Member::Instance));
     }
@@ -97,7 +100,7 @@ pub(super) fn requests(cases: &Cases<'_>, part: usize, s: &ServiceView<'_>) -> O
     }
     let (is_consumer, units) = (!cases.inboxes(part).is_empty(), units(s));
     let (all, member) = (units.map_or(1.0, |(all, _)| all), units.map(|(_, member)| member));
-    let has_instances = member == Some(Member::Instance);
+    let has_instances = matches!(member, Some(Member::Instance | Member::ActiveInstance));
     let partitions = cases.only_inbox(part).filter(|_| has_instances).and_then(|q| Partitions::of(cases, part, &q));
     let lacks_instances = |case: &Case| !has_instances && losses(&case.world, &s.at).1 > 0;
     let share = |left: f64| match partitions {

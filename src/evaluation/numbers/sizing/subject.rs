@@ -34,6 +34,8 @@ pub(crate) enum Subject {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Member {
     Instance,
+    /// The one that works while the others stand by.
+    ActiveInstance,
     Consumer,
     Node,
     Shard,
@@ -46,6 +48,7 @@ impl Member {
     pub fn noun(self) -> &'static str {
         match self {
             Self::Instance => "instance",
+            Self::ActiveInstance => "active instance",
             Self::Consumer => "consumer",
             Self::Node => "node",
             Self::Shard => "shard",
@@ -66,6 +69,7 @@ impl fmt::Display for Subject {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match *self {
             Self::Plain(label) | Self::Gate { noun: label, callee: None, is_each: false } => f.write_str(label),
+            Self::Each(unit @ Member::ActiveInstance) => f.write_str(unit.noun()),
             Self::Each(unit) => write!(f, "each {}", unit.noun()),
             Self::Busiest(unit) => write!(f, "busiest {}", unit.noun()),
             Self::OfBusiest(kind, unit) => write!(f, "{kind} of the busiest {}", unit.noun()),

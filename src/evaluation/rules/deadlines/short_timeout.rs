@@ -14,7 +14,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for c in w.calls().filter(waits) {
         let (Some(callee), Some(timeout)) = (c.callee(), timeout_ms(&c)) else { continue };
         let mut t = out.trace();
-        let Some(p99) = out.needed(t.num(callee.latency_p99()), rule, &c.at, &t) else { continue };
+        let Some(p99) = out.needed(t.num(c.latency_p99()), rule, &c.at, &t) else { continue };
         let mut network = out.trace();
         let rtt = round_trip(w, c.caller().as_ref(), &callee, &mut network);
         t.include(&network, timeout >= p99);
@@ -25,7 +25,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         // A caller that responds without the call cuts it off by design.
         let soft = c.client_avail_dependency().value == Some(CallClientAvailDependency::Soft);
         out.report_at(if soft { Severity::Warn } else { Severity::Error }, rule, &[&c.at], t, |finding| {
-            let p50 = callee.stated().latency().as_ref().and_then(|l| l.p50).map(Span::get);
+            let p50 = c.latency().p50;
             let (share, slow) = match p50.filter(|p50| timeout < p50 + rtt) {
                 Some(p50) => ("50%", p50 + rtt),
                 None => ("1%", p99 + rtt),
@@ -43,7 +43,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             finding
                 .says(text)
                 .fields(["timeout"])
-                .because(callee.at.field("latency.p99"))
+                .because(c.latency_p99().at)
                 .condition(format!("the timeout is below {}", show_ms(p99 + rtt)))
                 .set(0, format!("raise the timeout to {longer} ({why})"), "timeout", longer.to_string())
                 .advise("reduce the tail latency of the callee, or hedge reads at its p95 with a budget")

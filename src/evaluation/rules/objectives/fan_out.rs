@@ -6,12 +6,12 @@ use crate::formulas::tail::{fan_out_slow, leaf_quantile};
 
 rule!("SLO-05" "fan-out-breaks-latency" Warn Justified Latency, "fan-out makes slow requests common", topic Objectives, breaks [Objective]);
 
-/// The stated latency percentiles of a service: share of requests, and ms.
-fn percentiles(s: &ServiceView<'_>) -> Vec<(f64, f64)> {
-    let l = s.stated().latency().as_ref();
-    [(0.5, l.and_then(|l| l.p50)), (0.99, l.and_then(|l| l.p99)), (0.999, l.and_then(|l| l.p999))]
+/// The stated latency percentiles of a call: share of requests, and ms.
+fn percentiles(c: &CallView<'_>) -> Vec<(f64, f64)> {
+    let stated = c.latency();
+    [(0.5, stated.p50), (0.99, stated.p99), (0.999, stated.p999)]
         .into_iter()
-        .filter_map(|(q, ms)| Some((q, ms?.get())))
+        .filter_map(|(q, ms)| Some((q, ms?)))
         .collect_vec()
 }
 
@@ -51,7 +51,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let most = calls.iter().filter_map(|c| *c.stated().per_request()).fold(1.0, f64::max);
         for call in calls.iter().filter(|c| most <= 1.0 || *c.stated().per_request() == Some(most)) {
             let Some(leaf) = call.callee() else { continue };
-            let known = percentiles(&leaf);
+            let known = percentiles(call);
             let mut t = own.clone();
             let within = known.iter().filter(|(_, ms)| *ms <= threshold).map(|(q, _)| *q).fold(0.0, f64::max);
             let Ok(needed) = leaf_quantile(objective, n) else { continue };
@@ -67,7 +67,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 continue;
             }
             if !known.iter().any(|(_, ms)| *ms >= threshold) {
-                t.missing.push(leaf.at.field(if known.iter().any(|(q, _)| *q > 0.9) {
+                t.missing.push(call.latency_owner().field(if known.iter().any(|(q, _)| *q > 0.9) {
                     "latency.p999"
                 } else {
                     "latency.p99"
@@ -81,7 +81,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                     q if q > 0.9 => "latency.p99",
                     _ => "latency.p50",
                 };
-                t.note(leaf.at.field(field), Origin::Stated, Shown::Ms(*ms));
+                t.note(call.latency_owner().field(field), Origin::Stated, Shown::Ms(*ms));
             }
             out.report(rule, &[&s.at, &leaf.at], t, |finding| {
                 let slow = fan_out_slow(1.0 - reached, n).unwrap_or(1.0);
@@ -100,7 +100,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                         show_ms(threshold)
                     ))
                     .because(x.at.field("fan_out"))
-                    .because(leaf.at.field("latency.p99"))
+                    .because(call.latency_owner().field("latency.p99"))
                     .fields(["threshold"]);
                 if let Some(late) = delay.filter(|delay| *delay >= threshold) {
                     finding = finding.and_says(&phrase!("; a hedged request after {} comes too late", show_ms(late)));

@@ -23,7 +23,9 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
     }
     let endless = !matches!(*q.stated().max_receives(), Some(Or::A(_)));
     let parked = *q.stated().dlq() == Some(true);
-    if !endless && parked {
+    // The consumer of a log decides by the error whether it tries again or sets a message aside.
+    let sorts_failures = q.is_log() && q.stated().max_receives().is_some();
+    if parked && (!endless || sorts_failures) {
         return;
     }
     let unlimited = matches!(*q.stated().max_receives(), Some(Or::B(_)));

@@ -57,6 +57,8 @@ fn report(rule: &'static Rule, x: &WorkloadView<'_>, s: &ServiceView<'_>, share:
         let finding = finding.says(phrase!("{who} the only instance of {}, {effect}", s.id)).fields(["replicas"]);
         let finding = if *s.stated().exclusive_volume() == Some(true) {
             finding.advise("move its data off the volume that only one machine can mount, then run 2 instances")
+        } else if s.has_one_active() {
+            finding.fix(3, "add a standby in another zone, which takes over", vec![set(&s.at, "replicas", 2)])
         } else {
             finding.fix(3, "run 2 instances, in different zones", vec![set(&s.at, "replicas", 2)])
         };

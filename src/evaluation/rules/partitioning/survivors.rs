@@ -119,7 +119,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
 
 /// Checks the loss of one instance, for a brief that lists no such failure.
 fn check_unstated_loss(rule: &'static Rule, s: &ServiceView<'_>, out: &mut Out<'_>) {
-    let Some(of @ 2..) = *s.stated().replicas() else { return };
+    let Some(of @ 2..) = s.active_instances() else { return };
     let mut t = out.trace();
     let Some((now, _)) = s.take_utilisation(&mut t).filter(|_| t.is_proven()) else { return };
     let after = utilisation_after(now, 1, of);

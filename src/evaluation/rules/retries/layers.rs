@@ -74,6 +74,21 @@ fn layers(w: &System<'_>, c: &CallView<'_>, t: &mut Provenance) -> Vec<Layer> {
     found
 }
 
+/// The clients that make the most attempts, among those whose requests take a path.
+fn clients(w: &System<'_>, calls: &[usize], t: &mut Provenance) -> Option<Layer> {
+    let (entry, _) = w.graph.ends[*calls.first()?]?;
+    let takes_path = |x: &WorkloadView<'_>| calls.iter().filter_map(|call| w.call_at(*call)).all(|c| c.made_for(x.id));
+    let entering = w.workloads().zip(&w.graph.reach).filter(|(_, reach)| reach.entry == Some(entry)).map(|(x, _)| x);
+    let x = entering.filter(|x| x.attempts_made() > 1 && takes_path(x)).max_by_key(WorkloadView::attempts_made)?;
+    Some(Layer {
+        at: x.at.field("attempts"),
+        factor: t.take(x.attempts())?,
+        off: Some(set(&x.at, "attempts", 1)),
+        name: phrase!("the clients of {}", x.id),
+        stated: true,
+    })
+}
+
 /// The layers of one call with their inputs. Paths share most of their calls, so each call is read once.
 struct CallLayers {
     layers: Vec<Layer>,
@@ -130,7 +145,9 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let mut reported = ReportedPaths { by_entity: vec![Vec::new(); entities.len()] };
     for (rank, (calls, _)) in paths.iter().enumerate() {
         let path = || calls.iter().filter_map(|call| by_call[*call].as_ref());
-        let found: Vec<&Layer> = path().flat_map(|call| &call.layers).collect_vec();
+        let mut inputs = out.trace();
+        let clients = clients(w, calls, &mut inputs);
+        let found: Vec<&Layer> = clients.iter().chain(path().flat_map(|call| &call.layers)).collect_vec();
         let product = times(found.iter().copied());
         if found.len() < 2 || product <= 3.0 {
             continue;
@@ -142,7 +159,6 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         }
         let at: Vec<&FieldRef> =
             reported.insert(rank, on_path).into_iter().map(|entity| &entities[entity]).collect_vec();
-        let mut inputs = out.trace();
         path().for_each(|call| inputs.extend(&call.inputs));
         let stated: Vec<&Layer> = found.iter().copied().filter(|l| l.stated).collect_vec();
         let proven = stated.len() > 1 && times(stated.iter().copied()) > 3.0;

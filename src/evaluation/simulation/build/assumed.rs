@@ -103,7 +103,7 @@ impl Design {
             // A latency includes the calls of a service.
             let longest =
                 s.as_ref().and_then(|s| s.latency_p50().value).map_or(longest, |ms| longest.min(ms.get() / 2.0));
-            let replicas = s.and_then(|s| s.replicas().value).unwrap_or(1) as f64;
+            let replicas = s.and_then(|s| s.active_instances()).unwrap_or(1) as f64;
             let (longest, shortest) = (longest.max(1e-3), (replicas * 1000.0 / per_s).min(longest).max(1e-6));
             size.ms = Some(shortest * (longest / shortest).powf(assumed.of(UnstatedKind::ServiceTime)));
             note("service_time", UnstatedKind::ServiceTime, size.ms);

@@ -1,13 +1,13 @@
 //! The calls of a brief with their timeouts, retries and guards.
 
 use dsbench_simulation::model::{
-    Backoff, Breaker, Budget, Call, Deadline, Dependency, Ejection, Failure, Guards, Hedge, Jitter, NEVER, Pool,
-    RoundTrip, Time, UNLIMITED, time,
+    Backoff, Breaker, Budget, Call, Deadline, Dependency, Ejection, Failure, Gate, Guards, Hedge, Jitter, Limit, NEVER,
+    Pool, RoundTrip, Time, UNLIMITED, time,
 };
 use foldhash::HashMap;
 
 use super::Design;
-use super::stations::{gate_of, resource_gate, small};
+use super::stations::{gate_of, relative_work, resource_gate, small};
 use crate::collect::CollectVec;
 use crate::evaluation::numbers::distance::between;
 use crate::formulas::backoff;
@@ -80,6 +80,13 @@ fn breaker_of(c: &CallView<'_>) -> Option<Breaker> {
     Some(Breaker { per_host, window, min_calls, fail_rate, open, probes })
 }
 
+/// The place in the file of the pool that it shares with other calls.
+fn shared_pool(c: &CallView<'_>) -> Option<u32> {
+    let w = c.system();
+    let pool = w.limits_of(c.caller()?.id).find(|l| l.sharers().iter().any(|own| own.id == c.id))?;
+    w.stated().limit().get_index_of(pool.id).map(|place| place as u32)
+}
+
 fn guards_of(c: &CallView<'_>, hosts: u32) -> Guards {
     let (w, stated) = (c.system(), c.stated());
     let ejection = stated.outlier_ejection().as_ref().map(|_| Ejection {
@@ -90,22 +97,34 @@ fn guards_of(c: &CallView<'_>, hosts: u32) -> Guards {
     let places = std::iter::once(c.id).chain(c.callee().map(|s| s.id));
     let mut sheds = places.filter_map(|place| w.shed_on(place));
     let pending = stated.max_pending().map_or(UNLIMITED, small);
-    let limits = || {
-        c.caller().into_iter().flat_map(|s| w.limits_of(s.id)).filter(|l| l.used_by().is_some_and(|by| by.id == c.id))
-    };
+    let limits = || c.caller().into_iter().flat_map(|s| w.limits_of(s.id)).filter(|l| l.is_used_by(c));
     let of_limit = || {
         let pool = limits().find(|l| l.kind().value == Some(ResourceLimitKind::Pool))?;
         let Or::A(size) = pool.limit().value? else { return None };
-        let is_shared = pool.scope().value == Some(LimitScope::Fleet);
-        Some(if is_shared { size.div_ceil(count(&c.clients()).into()) } else { size })
+        let is_for_fleet = pool.scope().value == Some(LimitScope::Fleet);
+        let size = small(if is_for_fleet { size.div_ceil(count(&c.clients()).into()) } else { size });
+        Some(Pool { size, pending })
+    };
+    let own = stated.max_concurrency().map(|size| Pool { size: small(size), pending });
+    let mut gates =
+        c.limiters().filter_map(|l| gate_of(&l)).chain(limits().filter_map(|l| resource_gate(&l))).collect_vec();
+    let pool = match (own, of_limit()) {
+        (Some(own), Some(pool)) if shared_pool(c).is_some() => {
+            // A call has one pool here, so its own limit within a shared one rejects the calls above it.
+            if own.size < pool.size {
+                gates.push(Gate { limit: Limit::InFlight(own.size), shared: false, failure: Failure::Throttled });
+            }
+            Some(pool)
+        }
+        (own, pool) => own.or(pool),
     };
     Guards {
         budget: budget_of(c),
         max_retries: stated.max_retries().map(small),
         breaker: breaker_of(c),
         ejection,
-        pool: stated.max_concurrency().or_else(of_limit).map(|size| Pool { size: small(size), pending }),
-        gates: c.limiters().filter_map(|l| gate_of(&l)).chain(limits().filter_map(|l| resource_gate(&l))).collect_vec(),
+        pool,
+        gates,
         throttle: sheds.find(|s| s.kind().value == Some(ShedKind::AdaptiveThrottle)).and_then(|s| s.k().value),
     }
 }
@@ -169,6 +188,7 @@ impl Design {
                 Some(CallClientAvailDependency::Soft) => Dependency::Soft,
                 _ => Dependency::Hard,
             },
+            work: relative_work(c),
             timeout,
             network: network_of(c, timeout),
             attempts: c.attempts_made().saturating_mul(retry.behind),
@@ -189,6 +209,7 @@ impl Design {
             hedge: hedge_of(c, station.service_time),
             clients: count(&c.clients()),
             guards: guards_of(c, station.replicas),
+            shared_pool: shared_pool(c),
             ..plain
         }
     }

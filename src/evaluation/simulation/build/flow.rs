@@ -82,6 +82,7 @@ impl Flow {
             let (mut normal, mut cold, mut worst) = (vec![0.0; n], vec![0.0; n], vec![0.0; n]);
             let entry = workload.entry;
             (normal[entry], cold[entry], worst[entry]) = (workload.per_s, workload.per_s, workload.per_s);
+            worst[entry] *= f64::from(workload.attempts.clamp(1, MOST_ATTEMPTS));
             flow.patience[entry] = flow.patience[entry].min(workload.deadline);
             for &from in &order {
                 worst[from] *= model.stations[from].broker.map_or(1.0, |b| b.deliveries.min(MOST_ATTEMPTS).into());
@@ -116,10 +117,11 @@ impl Flow {
     fn limit_retries(&mut self, model: &Model, order: &[usize]) {
         let n = model.stations.len();
         let (mut cold, mut depth) = (vec![0.0; n], vec![0; n]);
+        self.budgeted = vec![0.0; n];
         for workload in &model.workloads {
             cold[workload.entry] += workload.per_s;
+            self.budgeted[workload.entry] += workload.per_s * f64::from(workload.attempts.clamp(1, MOST_ATTEMPTS));
         }
-        self.budgeted.clone_from(&cold);
         for &from in order {
             let station = &model.stations[from];
             self.budgeted[from] *= station.broker.map_or(1.0, |b| b.deliveries.min(MOST_ATTEMPTS).into());
@@ -143,7 +145,7 @@ impl Flow {
             for (index, call) in model.stations[from].calls.iter().map(|i| (*i, &model.calls[*i])) {
                 let callee = &model.stations[call.to];
                 let trip = call.network.iter().map(|route| route.median).max().unwrap_or(0);
-                let time = (trip + callee.service_time) as f64 + waits[call.to];
+                let time = trip as f64 + callee.service_time as f64 * call.work + waits[call.to];
                 let share = if is_awaited(call) { (self.sent[index] / self.normal[from]).min(1.0) } else { 0.0 };
                 waits[from] = waits[from].max(share * time.min(call.timeout as f64));
             }

@@ -50,7 +50,7 @@ fn scales(design: &Design, s: &ServiceView<'_>) -> bool {
 fn is_left_out(l: &LimitView<'_>) -> bool {
     resource_gate(l).is_none()
         && awaited_threads(l).is_none()
-        && l.used_by().is_none()
+        && !l.is_of_calls()
         && l.kind().value != Some(ResourceLimitKind::Partition)
 }
 

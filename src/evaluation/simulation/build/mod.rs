@@ -247,6 +247,8 @@ impl Design {
                 per_s,
                 closed,
                 deadline: x.stated().deadline().map_or(NEVER, |span| time(span.get())),
+                // A broker repeats the messages that it has accepted.
+                attempts: if self.inbox(w, service).is_some() { 1 } else { x.attempts_made() },
                 cv: x.service_cv().value.unwrap_or(1.0),
                 entry_work: own(&x).map_or(1.0, |ms| ms * rate / work),
                 measured: true,
@@ -268,6 +270,7 @@ impl Design {
                 per_s,
                 closed: None,
                 deadline: NEVER,
+                attempts: 1,
                 cv: 1.0,
                 entry_work: 1.0,
                 measured,

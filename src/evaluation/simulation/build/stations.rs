@@ -16,6 +16,7 @@ use crate::model::brief::{
 };
 use crate::model::system::System;
 use crate::model::system::facts::{CallView, LimitView, LimiterView, QueueView, ServiceView};
+use crate::model::system::percentiles::Percentiles;
 use crate::order::Order;
 
 pub(super) fn small(n: u64) -> u32 {
@@ -61,18 +62,48 @@ pub(super) fn awaited_threads(l: &LimitView<'_>) -> Option<u32> {
     else {
         return None;
     };
-    let instances = l.system().service(own.service().as_ref()?)?.replicas().value.unwrap_or(1);
+    let instances = l.system().service(own.service().as_ref()?)?.active_instances().unwrap_or(1);
     Some(small(if *own.scope() == Some(LimitScope::Fleet) { count.div_ceil(instances.max(1)) } else { count }))
 }
 
+/// The mean of exponential times with some percentiles. Their p99 is 4.6 times the mean, and must not exceed the stated one.
+fn exponential_mean(latency: Percentiles) -> Option<f64> {
+    let p50 = latency.p50?;
+    Some(latency.p99.map_or(p50, |p99| p50.min(p99 / 4.6)))
+}
+
 /// The mean service time: stated, else from the latency of a service that calls no other.
+fn own_ms(s: &ServiceView<'_>) -> Option<f64> {
+    let is_last = s.system().calls_from(s.id).next().is_none();
+    s.busy_time().map(|time| time.ms).or_else(|| if is_last { exponential_mean(s.latency()) } else { None })
+}
+
+/// The mean service time of a call to a service that calls no other.
+fn call_ms(c: &CallView<'_>, callee: &ServiceView<'_>) -> Option<f64> {
+    if c.own_median().is_some() { exponential_mean(c.latency()) } else { own_ms(callee) }
+}
+
+/// The same for all calls to it, by their loads, where some state their own latency.
+fn mean_of_calls(s: &ServiceView<'_>) -> Option<f64> {
+    s.time_of_calls()?;
+    let (mut work, mut loads) = (0.0, 0.0);
+    for c in s.system().calls_to(s.id) {
+        let Some(ms) = call_ms(&c, s) else { continue };
+        let load = c.load().unwrap_or(0.0).max(1e-9);
+        work += ms * load;
+        loads += load;
+    }
+    Some(work / loads)
+}
+
+/// The service time of a call over the mean of its callee.
+pub(super) fn relative_work(c: &CallView<'_>) -> f64 {
+    let ratio = c.callee().and_then(|callee| Some(call_ms(c, &callee)? / mean_of_calls(&callee)?));
+    ratio.unwrap_or(1.0)
+}
+
 fn stated_ms(s: &ServiceView<'_>) -> Option<f64> {
-    let of_latency = || {
-        let p50 = s.latency_p50().value.filter(|_| s.system().calls_from(s.id).next().is_none())?.get();
-        // The 99th percentile of exponential times is 4.6 times their mean, and must not exceed the stated one.
-        Some(s.latency_p99().value.map_or(p50, |p99| p50.min(p99.get() / 4.6)))
-    };
-    s.busy_time().map(|time| time.ms).or_else(of_latency).filter(|ms| *ms > 0.0)
+    mean_of_calls(s).or_else(|| own_ms(s))
 }
 
 /// Gives a station its servers. Without a capacity it has as many as it needs.
@@ -120,7 +151,7 @@ fn of_service(s: &ServiceView<'_>, assumed: Option<Size>) -> (Station, StationPa
     let stated = Size { per_s: capacity, ms: stated_ms(s).filter(|_| !is_client || capacity.is_some()) };
     let size = assumed.unwrap_or(stated);
     let (capacity, mean_ms) = (size.per_s, size.ms);
-    let replicas = small(s.replicas().value.unwrap_or(1));
+    let replicas = small(s.active_instances().unwrap_or(1));
     let balancing = match s.balancing().value {
         Some(brief::Balancing::RoundRobin) => Balancing::RoundRobin,
         Some(brief::Balancing::TwoChoices) => Balancing::BestOf(2),
@@ -129,7 +160,7 @@ fn of_service(s: &ServiceView<'_>, assumed: Option<Size>) -> (Station, StationPa
         Some(brief::Balancing::Hash) => Balancing::Hash,
         _ => Balancing::Random,
     };
-    let resources = w.limits_of(s.id).filter(|l| l.used_by().is_none()).filter_map(|l| resource_gate(&l));
+    let resources = w.limits_of(s.id).filter(|l| !l.is_of_calls()).filter_map(|l| resource_gate(&l));
     let reaching = w.workloads().zip(&w.graph.reach).filter(|(_, reach)| reach.services[w.graph.index[s.id]]);
     let mut station = Station {
         replicas,

@@ -105,6 +105,8 @@ crate::words! {
         LeaseByClock = "lease_by_clock",
         RangeShards = "range_shards",
         Evicts = "evicts",
+        /// The broker itself sets a message aside after failed deliveries.
+        DeadLetters = "dead_letters",
         /// It can flush a write to disk before it acknowledges it.
         Flush = "flush",
         Failover = "failover",

@@ -1,5 +1,6 @@
 //! The fields of calls between services: declarations only.
 
+use super::Latency;
 use super::prelude::*;
 
 record! {
@@ -149,12 +150,14 @@ record! {
         batch: u64 = O since 6 range (1.0, f64::INFINITY) unstated "1" effect Simulated served Read;
         /// Whether it runs at the same time as the other parallel calls of its caller; otherwise the caller waits for each in turn.
         parallel: bool = O since 4 unstated "both orders are calculated" served Read;
+        /// Latency of this call, where it differs from that of the other calls to its callee.
+        latency: Latency = O since 7 unstated "that of its callee" effect Simulated served Read;
         /// Whether the caller fails without a response.
         critical: bool = H unstated "true" default "true" suggest "true" effect Simulated served Read;
         /// Whether the dependency is hard or soft; with a soft dependency, the caller can respond without it.
         client_avail_dependency: CallClientAvailDependency = H unstated "hard" remark "soft if `critical` or `fallback` say that the caller answers without it" default r#""hard""# suggest "hard" effect Simulated
             served Read;
-        /// Timeout of one attempt.
+        /// Timeout of one attempt: the longest time until the caller has its thread back, with the wait for a connection.
         timeout: Or<Span, NoneWord> = H range (0.001, f64::INFINITY) was (1.0, 600000.0) unstated "1s" remark "DDL-03 fires without it" default r#""1s""# suggest "callee p99.9 + RTT (0.1 % false timeouts) (Amazon Builders' Library)" effect Simulated
             served Read;
         /// Timeout for establishing a connection.

@@ -189,6 +189,9 @@ record! {
         /// Whether the limit counts for each instance, for all instances together, or for each client.
         scope: LimitScope = O since 3 unstated "fleet" remark "for the threads or pools of several instances, both instance and fleet are checked" effect Simulated
             served Read;
+        /// Calls of its service that share a pool.
+        calls: Vec<Ref<ToCall>> = O since 7 unstated "the only call of its service, or the only one to a store" effect Simulated
+            served Read;
         /// Whether a request that finds all threads busy waits for one, as in an accept queue.
         waits: bool = O since 6 unstated "false" remark "such a request is rejected" default "false" effect Simulated
             served Read;

@@ -100,6 +100,8 @@ record! {
         vote_rule: VoteRule = D unstated "term_index" default r#""term_index""# suggest "term_index (Raft paper)";
         /// Replicas that serve reads.
         read_path: ReadPath = H unstated "read_index" remark "quorum where the scheme is leaderless" default r#""read_index""# suggest "read_index";
+        /// Share of the reads that replicas answer; the leader answers the others.
+        replica_reads: Fraction = O since 7 range (0.0, 1.0) unstated "all or none, as read_path says" effect Simulated;
         /// Whether reads can return writes that are not yet acknowledged.
         dirty_reads: bool = D unstated "false" default "false" suggest "false";
         /// Interval between heartbeats of the leader.

@@ -137,6 +137,8 @@ record! {
         /// Number of instances.
         replicas: u64 = H when "for capacity rules" range (1.0, 10000000000.0) was (1.0, 1000000.0) suggest "3" effect Simulated
             served Read;
+        /// Whether one instance does all the work while the others stand by, as a leader or a singleton does.
+        single_active: bool = O since 7 unstated "false" effect Simulated served Read;
         /// Instances by region or zone, in place of replicas and placement.
         sites: Vec<Site> = O since 6 effect Simulated served Read;
         /// Maximum number of instances that autoscaling can start.

@@ -154,6 +154,8 @@ record! {
         /// Time after which the user or caller gives up.
         deadline: Span = D range (0.001, f64::INFINITY) was (1.0, f64::INFINITY) unstated "threshold of its latency SLO" remark "none without one" effect Simulated
             served Read;
+        /// Attempts that a client makes after errors and after its deadline, including the first.
+        attempts: u64 = O since 7 range (1.0, 1000000.0) unstated "1" effect Simulated served Read;
         /// Time for which one request occupies a server.
         service_time: ServiceTime = H when "for OVL rules" remark "its mean follows from p50 and p99 as lognormal, else it is p50"
             served Read;

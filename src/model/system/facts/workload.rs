@@ -22,6 +22,7 @@ facts! { WorkloadView of Workload {
     arrival_clients: u64 = {arrival[Arrival].clients} "arrival.clients";
     arrival_think: Span = {arrival[Arrival].think} "arrival.think";
     multi_key_ops: Fraction = {multi_key_ops} "multi_key_ops";
+    attempts: u64 = {attempts} "attempts";
     service_time_p50: Span = {service_time[ServiceTime].p50} "service_time.p50";
     service_time_p99: Span = {service_time[ServiceTime].p99} "service_time.p99";
     service_cv: f64 = {service_cv} "service_cv";

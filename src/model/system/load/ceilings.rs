@@ -166,7 +166,8 @@ impl Limits for Stated<'_> {
     fn rate_of(&self, source: usize) -> f64 {
         let source = &self.routes.sources[source];
         match self.reading {
-            Reading::Peak | Reading::Worst => source.peak,
+            Reading::Peak => source.peak,
+            Reading::Worst => source.peak * source.attempts,
             Reading::Proven => source.proven,
             Reading::Average => source.mean.unwrap_or(source.peak),
         }

@@ -20,6 +20,8 @@ pub(crate) struct Source {
     pub proven: f64,
     /// Its stated mean rate.
     pub mean: Option<f64>,
+    /// The attempts of its clients.
+    pub attempts: f64,
     /// By edge.
     pub uses: Vec<Use>,
 }
@@ -110,7 +112,7 @@ impl Routes {
             let mean = x.stated().rate_avg().map(Rate::get);
             let proven = x.stated().rate_peak().map(Rate::get).or(mean).unwrap_or(0.0);
             let peak = x.rate_peak().value.map_or(0.0, Rate::get);
-            self.sources.push(Source { at: x.at, entry, peak, proven, mean, uses });
+            self.sources.push(Source { at: x.at, entry, peak, proven, mean, attempts: x.attempts_made().into(), uses });
         }
     }
 
@@ -125,7 +127,7 @@ impl Routes {
             for entry in entries(&q) {
                 let of_message = || self.edges.iter().zip(hits).map(|(edge, hits)| Use::of(w, *edge, None, *hits));
                 let uses = uses.get_or_insert_with(|| of_message().collect_vec()).clone();
-                self.sources.push(Source { at: q.at, entry, peak: 0.0, proven: 0.0, mean: None, uses });
+                self.sources.push(Source { at: q.at, entry, peak: 0.0, proven: 0.0, mean: None, attempts: 1.0, uses });
             }
         }
     }

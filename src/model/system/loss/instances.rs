@@ -139,7 +139,8 @@ impl ServiceView<'_> {
         if self.raw.sites.is_some() {
             let (all, left) = (self.instances_without(&[], false), self.instances_without(lost, false));
             let serving = if left == 0 { self.instances_without(lost, true).min(all) } else { left };
-            return (left < all).then(|| all as f64 / serving as f64);
+            let growth = if self.has_one_active() && serving > 0 { 1.0 } else { all as f64 / serving as f64 };
+            return (left < all).then_some(growth);
         }
         // Each world asks this of each service.
         let w = self.system();

@@ -1,7 +1,7 @@
 //! Corrects the limits of the last pass, in which each one hides those behind it.
 
 use super::{Overload, Walk};
-use crate::evaluation::numbers::served::gate::Unit;
+use crate::evaluation::numbers::served::gate::{GateKind, Traffic, Unit};
 use crate::evaluation::numbers::served::limit::{Cause, Limit};
 use crate::evaluation::numbers::served::{BY_CHANCE, Lacking, SATURATED};
 use crate::model::system::callees::EdgeKind;
@@ -15,7 +15,10 @@ impl Walk<'_> {
         let is_needed = self.model.is_needed[part] && link.edge.kind == EdgeKind::Waits && !link.policy.is_optional;
         let gate = *link.policy.gates.iter().find(|gate| gate.unit == Unit::Pool && is_needed && ms.is_finite())?;
         let left = self.stations[part].running / self.model.imbalance(part);
-        let passage = gate.pass_calls(per_s, ms, left, self.far_calls(edge, ms));
+        let own = Traffic { per_s, attempt_ms: ms };
+        let is_shared = gate.kind == GateKind::SharedPool;
+        let Traffic { per_s, attempt_ms: ms } = if is_shared { own.with(self.beside(edge)) } else { own };
+        let passage = gate.pass_calls(per_s, ms, left, if is_shared { None } else { self.far_calls(edge, ms) });
         let cause = Cause::Gate { gate, passage, per_s, ms, stall: None, is_moot: false };
         let lost = 1.0 - passage.share;
         exceeds(passage.need, passage.supply).then_some(Limit {
@@ -40,6 +43,27 @@ impl Walk<'_> {
             limits.retain(|limit| limit.edge.is_none() || !limit.waits_for_ever());
             limits.insert(0, pool);
         }
+    }
+
+    /// The calls that wait for a shared pool take the threads of their caller, until that pool seems to fit. Behind a slow
+    /// part both are causes, because other calls would do without that part.
+    pub(super) fn blame_shared_pool(&mut self) {
+        let Some((pool, edge)) =
+            self.first_full.filter(Limit::is_shared_pool).and_then(|pool| Some((pool, pool.edge?)))
+        else {
+            return;
+        };
+        let sharers = &self.model.links[edge].sharers;
+        let has_no_stall = self.state.conditions.iter().all(|condition| condition.slow.is_none());
+        let is_symptom = |limit: &Limit| match limit.cause {
+            Cause::Gate { gate, .. } if Some(gate.at) == pool.gate() => true,
+            Cause::Gate { stall: Some(stall), .. } => {
+                has_no_stall && (stall.edge == edge || sharers.contains(&stall.edge))
+            }
+            _ => false,
+        };
+        self.out.limits.retain(|limit| !is_symptom(limit));
+        self.out.limits.insert(0, pool);
     }
 
     /// The pools in front of an overloaded part are full because their calls queue there, whatever their size.
@@ -79,7 +103,7 @@ impl Walk<'_> {
 
     /// `first_attempts` has the load of each part in the first pass.
     pub(super) fn mark_retries(&mut self, first_attempts: &[f64]) {
-        let is_retried = self.attempts.iter().flatten().any(|attempts| *attempts > 1.001);
+        let is_retried = self.attempts.iter().flatten().chain(&self.client_attempts).any(|attempts| *attempts > 1.001);
         for limit in &mut self.out.limits {
             if let Cause::Capacity { per_s, has_retries, .. } = &mut limit.cause {
                 *has_retries = is_retried && *per_s > 1.001 * first_attempts[limit.part];

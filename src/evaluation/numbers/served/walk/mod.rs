@@ -10,7 +10,7 @@ pub(crate) use demand::Demand;
 pub(super) use demand::{Rates, demand, usual_waits};
 
 use super::Served;
-use super::gate::{FarCalls, Gate, Passage, Unit};
+use super::gate::{FarCalls, Gate, GateKind, Passage, Traffic, Unit};
 use super::limit::{Cause, Limit};
 use super::model::Model;
 use super::reply::{Reply, Stall};
@@ -50,13 +50,6 @@ struct Station {
     good: f64,
 }
 
-/// One edge in the latest pass.
-#[derive(Debug, Clone, Copy, Default)]
-struct Traffic {
-    per_s: f64,
-    attempt_ms: f64,
-}
-
 /// The fate of the requests that an overloaded part cannot process.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Overload {
@@ -79,11 +72,14 @@ struct Walk<'a> {
     /// The rates of a walk in which only limiters hold requests back.
     unlimited: Option<Rates>,
     stations: Vec<Station>,
+    /// By edge, in the latest pass.
     traffic: Vec<Traffic>,
     rates: load::Rates,
     /// By source, and within that by part or by edge.
     replies: Vec<Vec<Reply>>,
     attempts: Vec<Vec<f64>>,
+    /// By source, the mean attempts of its clients.
+    client_attempts: Vec<f64>,
     /// The first pool that was too small; callees come before their callers.
     first_full: Option<Limit>,
     out: Served,
@@ -133,6 +129,7 @@ impl<'a> Walk<'a> {
             rates: load::Rates::default(),
             replies: vec![vec![Reply::default(); parts]; sources],
             attempts: vec![vec![1.0; edges]; sources],
+            client_attempts: vec![1.0; sources],
             first_full: None,
             out: Served::default(),
         }
@@ -161,6 +158,7 @@ impl<'a> Walk<'a> {
         if causes.is_empty() {
             self.blame_pool();
         }
+        self.blame_shared_pool();
         self.blame_callees(&causes);
         self.drop_symptoms(causes);
         let first_attempts = first_attempts.unwrap_or_default();
@@ -215,7 +213,9 @@ impl<'a> Walk<'a> {
         let left = if gate.is_measured() { self.state.conditions[part].left } else { station.running };
         let left = left / self.model.imbalance(part);
         let mut passage = match edge.and_then(|edge| self.far_calls(edge, ms)) {
-            Some(far) if gate.unit == Unit::Pool => gate.pass_calls(per_s, ms, left, Some(far)),
+            Some(far) if gate.unit == Unit::Pool && gate.kind != GateKind::SharedPool => {
+                gate.pass_calls(per_s, ms, left, Some(far))
+            }
             _ => gate.pass(per_s, ms, left, self.growth(part, per_s)),
         };
         if self.waits_for_slots && gate.may_queue() && passage.need <= passage.supply {
@@ -228,6 +228,22 @@ impl<'a> Walk<'a> {
         let cause = Cause::Gate { gate: *gate, passage, per_s, ms, stall, is_moot: station.good < 1e-3 };
         self.note(part, edge, 1.0 - passage.share, !exceeds(passage.need, passage.supply), &cause);
         passage
+    }
+
+    /// The attempts of the calls with which an edge shares a pool.
+    fn beside(&self, edge: usize) -> Traffic {
+        self.model.links[edge].sharers.iter().fold(Traffic::default(), |all, other| all.with(self.traffic[*other]))
+    }
+
+    /// The share of the attempts that find a place in a shared pool. The call that holds most of it notes the limit.
+    fn pass_shared(&mut self, gate: &Gate, edge: usize, own: Traffic) -> f64 {
+        let (link, all) = (&self.model.links[edge], own.with(self.beside(edge)));
+        let holds_more = |other: &usize| (self.traffic[*other].busy(), edge) > (own.busy(), *other);
+        if link.sharers.iter().any(holds_more) {
+            let left = self.stations[link.edge.from].running / self.model.imbalance(link.edge.from);
+            return gate.pass(all.per_s, all.attempt_ms, left, 1.0).share;
+        }
+        self.pass(gate, link.edge.from, Some(edge), all.per_s, all.attempt_ms).share
     }
 
     /// Admits as much as the gates and the capacity of a part allow.
@@ -391,12 +407,12 @@ impl<'a> Walk<'a> {
 }
 
 impl Limits for Walk<'_> {
-    fn rate_of(&self, source: usize) -> f64 {
-        let source = &self.model.sources[source];
+    fn rate_of(&self, number: usize) -> f64 {
+        let source = &self.model.sources[number];
         match self.unlimited {
             Some(Rates::Mean) => source.mean_per_s.unwrap_or(source.per_s),
             Some(Rates::Burst(workload, ratio)) if workload == source.at => source.per_s * ratio,
-            _ => source.per_s * self.load,
+            _ => source.per_s * self.load * self.client_attempts[number],
         }
     }
 
@@ -411,7 +427,9 @@ impl Limits for Walk<'_> {
         let attempt_ms = self.traffic[edge].attempt_ms;
         let mut passed = 1.0;
         for gate in &link.policy.gates {
-            if self.unlimited.is_none() || gate.is_rate_limiter() {
+            if self.unlimited.is_none() && gate.kind == GateKind::SharedPool {
+                passed *= self.pass_shared(gate, edge, Traffic { per_s: per_s * passed, attempt_ms });
+            } else if self.unlimited.is_none() || gate.is_rate_limiter() {
                 passed *= self.pass(gate, link.edge.from, Some(edge), per_s * passed, attempt_ms).share;
             }
         }

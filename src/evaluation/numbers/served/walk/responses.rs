@@ -1,11 +1,11 @@
 //! The way back: the responses of each part through the calls of its callers, and the messages that are left over.
 
 use super::{NEGLIGIBLE, Walk};
-use crate::evaluation::numbers::served::gate::Gate;
+use crate::evaluation::numbers::served::gate::{Gate, Traffic};
 use crate::evaluation::numbers::served::model::Part;
 use crate::evaluation::numbers::served::policy::{Called, Policy};
 use crate::evaluation::numbers::served::reply::{Reply, Stall, beyond_percentiles, either, least_mean};
-use crate::evaluation::numbers::served::{BY_CHANCE, Backlog, Cause, FailingCall, Requests, Slowdown};
+use crate::evaluation::numbers::served::{BY_CHANCE, Backlog, Cause, FailingCall, Limit, Requests, Slowdown};
 use crate::model::system::callees::EdgeKind;
 use crate::model::system::load::{Use, exceeds};
 
@@ -20,8 +20,9 @@ impl Walk<'_> {
                 let (inner, grown) = self.respond(source, i);
                 let reply = self.seen_by_callers(i, inner);
                 let weight = self.rates.by_source[source][i].max(1e-9);
-                (weights, held_ms, good) =
-                    (weights + weight, held_ms + weight * inner.held_ms().max(least_ms), good + weight * inner.good());
+                weights += weight;
+                held_ms += weight * self.time_in_flight(i, &inner, least_ms);
+                good += weight * inner.good();
                 answered += weight * reply.good();
                 if inner.stall.share > 0.0 && inner.stall.ms >= stall.ms {
                     let earlier = if inner.stall.edge == stall.edge { stall.share } else { 0.0 };
@@ -47,6 +48,10 @@ impl Walk<'_> {
         for (place, source) in model.sources.iter().enumerate().filter(|(_, source)| source.is_workload()) {
             let called = self.call(&source.policy, source.entry, self.replies[place][source.entry], source.per_s);
             self.note_timeouts(source.entry, None, &source.policy, &called, self.replies[place][source.entry]);
+            if called.attempts > self.client_attempts[place] + NEGLIGIBLE {
+                self.client_attempts[place] = called.attempts;
+                has_grown = true;
+            }
             let (good, stall) = (called.reply.good(), called.reply.stall);
             self.out.requests.push(Requests {
                 workload: source.at,
@@ -58,6 +63,21 @@ impl Walk<'_> {
             });
         }
         has_grown
+    }
+
+    /// The usual time of a part by its own fields, in its present condition.
+    fn usual_ms(&self, i: usize) -> f64 {
+        let part = &self.model.parts[i];
+        let median = part.percentiles.first().filter(|(_, share)| *share == 0.5).map_or(0.0, |(ms, _)| *ms);
+        median.max(part.work_ms) * self.slowdown(i)
+    }
+
+    /// `least_ms` is the mean that the percentiles of the part prove.
+    fn time_in_flight(&self, i: usize, reply: &Reply, least_ms: f64) -> f64 {
+        match self.model.parts[i].called_ms {
+            Some(ms) => (reply.held_ms() - self.usual_ms(i)).max(0.0) + ms * self.slowdown(i),
+            None => reply.held_ms().max(least_ms),
+        }
     }
 
     /// The responses of a part to the requests that it admits.
@@ -81,6 +101,7 @@ impl Walk<'_> {
                         link.policy.is_optional,
                         link.policy.in_turn,
                     );
+                    reply.add_stall(self.model.sources[source].stragglers(link.edge.call, edge, &called), false);
                     let own_ms = if made < 1.0 && called.stall.share <= 0.0 { 0.0 } else { called.ms * made.min(1.0) };
                     let own_ms = Some(own_ms).filter(|_| !link.policy.in_turn);
                     parallel = (
@@ -107,7 +128,7 @@ impl Walk<'_> {
         let delay = match condition.slow {
             Some(Slowdown::Delay(ms)) => ms,
             Some(Slowdown::Hang) => f64::INFINITY,
-            Some(Slowdown::Factor(_)) if part.work_ms == 0.0 && part.percentiles.is_empty() => f64::INFINITY,
+            Some(Slowdown::Factor(_)) if !part.is_timed() => f64::INFINITY,
             _ if station.is_collapsed => f64::INFINITY,
             _ => 0.0,
         };
@@ -151,14 +172,24 @@ impl Walk<'_> {
     }
 
     fn call(&self, policy: &Policy, to: usize, callee: Reply, per_s: f64) -> Called {
-        let slow = beyond_percentiles(
-            &self.model.parts[to].percentiles,
-            (policy.timeout - self.stations[to].wait_ms).max(0.0) / self.slowdown(to),
-        );
+        self.call_with(&self.model.parts[to].percentiles, policy, to, callee, per_s)
+    }
+
+    /// The call of an edge, which can state its own latency.
+    fn call_on(&self, edge: usize, callee: Reply) -> Called {
+        let link = &self.model.links[edge];
+        let stated =
+            if link.percentiles.is_empty() { &self.model.parts[link.edge.to].percentiles } else { &link.percentiles };
+        self.call_with(stated, &link.policy, link.edge.to, callee, self.traffic[edge].per_s)
+    }
+
+    fn call_with(&self, percentiles: &[(f64, f64)], policy: &Policy, to: usize, callee: Reply, per_s: f64) -> Called {
+        let slow =
+            beyond_percentiles(percentiles, (policy.timeout - self.stations[to].wait_ms).max(0.0) / self.slowdown(to));
         let mut called = policy.call(&callee, slow, per_s);
         let hangs = callee.stall.share >= 1.0 && callee.stall.ms.is_infinite();
         if !hangs && (called.attempt_ms > 0.0 || callee.failed < 1.0) {
-            let tail = (least_mean(&self.model.parts[to].percentiles, policy.timeout) - called.reply.ms).max(0.0);
+            let tail = (least_mean(percentiles, policy.timeout) - called.reply.ms).max(0.0);
             (called.attempt_ms, called.reply.ms) = (called.attempt_ms + tail, called.reply.ms + tail);
         }
         called
@@ -169,6 +200,13 @@ impl Walk<'_> {
         let (link, traffic) = (&self.model.links[edge], self.traffic[edge]);
         let (from, to) = (link.edge.from, link.edge.to);
         let mut callee = self.replies[source][to];
+        if let Some((median, 0.5)) = link.percentiles.first()
+            && callee.failed < 1.0
+        {
+            // The stated time replaces the usual one of the callee, and includes its calls.
+            let own = median * self.slowdown(to) + self.stations[to].wait_ms;
+            (callee.ms, callee.spread) = (own.max(callee.ms - self.usual_ms(to)), 0.0);
+        }
         // The callers in a near region do not wait for it, so its mean alone times out no call.
         let [read_ms, write_ms] =
             [0, 1].map(|kind| self.model.parts[to].quorum_ms[kind].max(self.state.conditions[to].quorum_ms[kind]));
@@ -181,20 +219,19 @@ impl Walk<'_> {
         if self.state.conditions[to].is_silent && link.policy.timeout.is_finite() {
             callee.stall = Stall { share: 1.0, ms: f64::INFINITY, edge, ..Stall::default() };
         }
-        let attempt_ms = if link.policy.gates.is_empty() {
-            0.0
-        } else {
-            self.call(&link.policy, to, callee, traffic.per_s).attempt_ms
-        };
+        let attempt_ms = if link.policy.gates.is_empty() { 0.0 } else { self.call_on(edge, callee).attempt_ms };
         let held_ms = attempt_ms.max(traffic.attempt_ms);
         let (passed, queued) = link.policy.admits(
-            traffic.per_s,
-            held_ms,
+            Traffic { attempt_ms: held_ms, ..traffic },
+            self.beside(edge),
             self.stations[from].running / (1.0 + self.model.parts[from].imbalance),
             self.far_calls(edge, held_ms),
         );
-        if passed < 1.0 && self.first_full.is_none() {
-            self.first_full = self.full_pool(edge, attempt_ms);
+        // The calls that share a pool get their times one after the other, so the last of them has the whole need.
+        let is_of_same_pool =
+            |first: Limit| first.edge.is_some_and(|other| link.sharers.contains(&other) && other < edge);
+        if passed < 1.0 && self.first_full.is_none_or(is_of_same_pool) {
+            self.first_full = self.full_pool(edge, attempt_ms).or(self.first_full);
         }
         // A bulkhead keeps threads free while its callee stalls, however large the parts are.
         if passed < 1.0 && (self.unlimited.is_none() || callee.stall.share > 0.0) {
@@ -207,7 +244,7 @@ impl Walk<'_> {
                 callee.add_stall(Stall { share: queued, ms: f64::INFINITY, edge, ..Stall::default() }, false);
             }
         }
-        let called = self.call(&link.policy, to, callee, traffic.per_s);
+        let called = self.call_on(edge, callee);
         self.note_timeouts(from, Some(edge), &link.policy, &called, callee);
         if called.reply.good() < 1.0 - BY_CHANCE && self.out.failing_calls.last().is_none_or(|last| last.edge != edge) {
             let times_out = called.gives_up || called.timed_out > BY_CHANCE;

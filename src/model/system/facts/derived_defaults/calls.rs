@@ -138,7 +138,7 @@ impl<'a> CallView<'a> {
 
     /// Concurrent clients: stated, else the instances of the caller.
     pub fn clients(&self) -> Known<u64> {
-        resolve(self.system(), self.at.field("clients"), self.raw.clients, || self.caller()?.raw.replicas)
+        resolve(self.system(), self.at.field("clients"), self.raw.clients, || self.caller()?.active_instances())
     }
 
     /// The least remaining time with which a call starts: stated, else one round trip.
