@@ -67,6 +67,7 @@ fn every_field_of_the_format_stands_in_the_full_brief_or_in_that_of_a_change() {
         crate::changes::EVERY_FIELD,
         crate::changes::STORE_CALLS,
         crate::capacity::EVERY_FIELD,
+        crate::request_time::EVERY_FIELD,
         crate::worksheet::PAYMENTS,
     ]
     .map(|text| not_in(text, |_| true));

@@ -212,7 +212,7 @@ fn an_objective_stands_beside_what_the_design_gives() {
     assert_eq!(row(&doc, head, "checkout-success")[3], "unknown");
     let fast = row(&doc, head, "checkout-latency");
     assert_eq!(fast[3], "**no**");
-    assert!(fast[4].contains("the round trip from us"), "{fast:?}");
+    assert!(fast[4].contains("gateway takes 5.82ms"), "{fast:?}");
 }
 
 #[test]

@@ -404,6 +404,7 @@ fn the_full_brief_and_that_of_a_change_state_every_field() {
         crate::changes::EVERY_FIELD,
         crate::changes::STORE_CALLS,
         crate::capacity::EVERY_FIELD,
+        crate::request_time::EVERY_FIELD,
         crate::worksheet::PAYMENTS,
     ]
     .map(|text| Value::Table(text.parse().unwrap()));

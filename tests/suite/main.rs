@@ -107,6 +107,7 @@ mod readers;
 mod reference;
 mod regions;
 mod remedies;
+mod request_time;
 mod review;
 mod role;
 mod rule_edges;

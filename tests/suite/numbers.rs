@@ -398,12 +398,14 @@ mod random {
 #[test]
 fn every_number_gives_a_figure_somewhere() {
     let mut seen: HashSet<&str> = HashSet::new();
-    for text in [EXAMPLE, FULL, SMALL, super::numbers_wide::WIDE, super::worksheet::PAYMENTS] {
+    for text in
+        [EXAMPLE, FULL, SMALL, super::numbers_wide::WIDE, super::worksheet::PAYMENTS, super::request_time::EVERY_FIELD]
+    {
         seen.extend(derive(&read(text)).iter().map(|f| f.id));
     }
     let silent: Vec<&str> = NUMBERS.iter().map(|n| n.id).filter(|id| !seen.contains(id)).collect();
     assert!(silent.is_empty(), "no brief shows {silent:?}");
-    assert_eq!(NUMBERS.len(), 61);
+    assert_eq!(NUMBERS.len(), 62);
 }
 
 #[test]

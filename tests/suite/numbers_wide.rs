@@ -293,13 +293,13 @@ mod objectives {
     }
 
     #[test]
-    fn a_threshold_below_the_commit_is_not_reached() {
+    fn a_threshold_below_the_stated_times_is_not_reached() {
         let all = judged(&[("slo.checkout-latency.threshold", "2ms")]);
         let fast = of(&all, "slo.checkout-latency");
         assert_eq!(fast.verdict, Verdict::NotAchievable);
-        // Its slowest clients are in another region, and their round trip comes on top of the commit.
-        assert_eq!(fast.cause, "the round trip from us takes 85ms");
-        assert_eq!(fast.gives.as_ref().unwrap().words(false), "at least 94.8ms");
+        // The gateway has no placement, so the round trip of its clients proves nothing.
+        assert_eq!(fast.cause, "gateway takes 5.82ms");
+        assert_eq!(fast.gives.as_ref().unwrap().words(false), "at least 5.82ms");
     }
 
     #[test]

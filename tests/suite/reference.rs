@@ -17,7 +17,7 @@ const EXPERIMENT: &[&str] =
 
 /// Folder, letter of its ids, how many pages, their headings.
 const KINDS: [(&str, char, usize, &[&str]); 3] =
-    [("numbers", 'D', 61, NUMBER), ("patterns", 'P', 38, PATTERN), ("experiments", 'E', 24, EXPERIMENT)];
+    [("numbers", 'D', 62, NUMBER), ("patterns", 'P', 38, PATTERN), ("experiments", 'E', 24, EXPERIMENT)];
 
 fn root() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR"))

@@ -53,6 +53,8 @@ struct Fix<'a> {
     text: &'a str,
     weight: u8,
     touches: &'static str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    effort: Option<&'static str>,
     edits: &'a [Edit],
     #[serde(skip_serializing_if = "Option::is_none")]
     edits_omitted: Option<usize>,
@@ -137,6 +139,7 @@ impl<'a> Fix<'a> {
             text: &fix.text,
             weight: fix.weight,
             touches: fix.touches.word(),
+            effort: fix.effort().map(rules::Effort::word),
             edits: &fix.edits,
             edits_omitted: None,
         }

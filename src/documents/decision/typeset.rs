@@ -90,8 +90,12 @@ pub(crate) fn consequence_before(w: &System<'_>, risk: &Risk, steps: &[Phrase]) 
 
 /// A fix with its price. That it waits for a fact matters only for an edit of the brief.
 pub(crate) fn fix_in_full(w: &System<'_>, risk: &Risk, fix: &Fix) -> String {
+    let mut words = risk.words_of(fix);
+    if let Some(effort) = fix.effort() {
+        words.action = effort.added_to(&words.action);
+    }
     let kind = if fix.touches == Touches::Promise { fix.touches.says() } else { "" };
-    typeset(w, &(risk.words_of(fix).in_full() + kind))
+    typeset(w, &(words.in_full() + kind))
 }
 
 /// A fix without its price.

@@ -9,6 +9,8 @@ pub mod difference;
 pub(crate) mod failures;
 #[cfg(test)]
 mod field_effects;
+#[cfg(test)]
+mod fix_properties;
 pub mod fixing;
 pub(crate) mod lead;
 pub mod losses;

@@ -3,13 +3,13 @@
 use super::failures::Row;
 use crate::collect::CollectVec;
 use crate::evaluation::promises::Promises;
-use crate::evaluation::rules::wording::{deepest_call, name_of};
+use crate::evaluation::rules::wording::{deepest_call, name_of, unique_name_of};
 use crate::evaluation::rules::{
-    BROKEN_CHECK, BROKEN_WITH_CHANGES, CONTRADICTED, Finding, FindingSummaries, FindingSummary, Fix, FixWords, Grade,
-    Listed, PromiseKind, Recommender, STOPPED, Topic, Touches, Trial, VIOLATED, by_rule,
+    BROKEN_CHECK, BROKEN_WITH_CHANGES, CONTRADICTED, Effort, Finding, FindingSummaries, FindingSummary, Fix, FixWords,
+    Grade, Listed, PromiseKind, Recommender, STOPPED, Topic, Touches, Trial, VIOLATED, by_rule,
 };
 use crate::model::brief::states::Stage;
-use crate::model::brief::{Brief, Date, Edit, Id, OptionVerdict};
+use crate::model::brief::{Brief, Date, Edit, Id};
 use crate::model::system::{FieldRef, System};
 use crate::text::{Phrase, agree, phrase};
 
@@ -21,6 +21,8 @@ pub(crate) struct Risk {
     /// Never empty. The first one gives the risk its words.
     pub findings: Vec<Finding>,
     pub fix: Option<Fix>,
+    /// A fix that is only a setting, where the first needs code in most clients.
+    pub setting: Option<Fix>,
     /// The places of the findings about each entity, by its kind and name.
     by_entity: foldhash::HashMap<(&'static str, Option<Id>), Vec<usize>>,
 }
@@ -84,9 +86,9 @@ impl Risk {
         // Paths of calls often share their beginning, and retries add up at their end.
         let place = |finding: &Finding| {
             if lead.rule.topic == Topic::MultipliedRetries {
-                return name_of(&deepest_call(&finding.at, w)?.at);
+                return unique_name_of(&deepest_call(&finding.at, w)?.at, w);
             }
-            name_of(finding.at.iter().find(|at| !lead.at.contains(at) && at.kind == lead.at[0].kind)?)
+            unique_name_of(finding.at.iter().find(|at| !lead.at.contains(at) && at.kind == lead.at[0].kind)?, w)
         };
         alike.filter_map(place).collect()
     }
@@ -156,13 +158,6 @@ fn most_trials(brief: &Brief) -> usize {
     (600 / ((brief.call.len() + brief.service.len()) * (1 + phases) + 50)).min(8)
 }
 
-/// Whether the author has rejected an option that a fix contains.
-fn is_rejected(brief: &Brief, fix: &Fix) -> bool {
-    let rejected = brief.option.iter().filter(|option| option.verdict == Some(OptionVerdict::Rejected));
-    let mut changes = rejected.filter_map(|option| Some(option.set.as_ref()?.edits()));
-    changes.any(|edits| !edits.is_empty() && edits.iter().all(|edit| fix.edits.contains(edit)))
-}
-
 /// Whether a fix turns off the last retries of a path, where those of the earlier risks keep them.
 fn ends_all_retries(risks: &[Risk], place: usize, fix: &Fix) -> bool {
     let earlier = || risks[..place].iter().filter_map(|risk| risk.fix.as_ref()).flat_map(|fix| &fix.edits);
@@ -190,6 +185,7 @@ pub(crate) fn risks<'f>(
         let risk = |alike: &[&Finding]| Risk {
             findings: alike.iter().copied().cloned().collect_vec(),
             fix: None,
+            setting: None,
             by_entity: foldhash::HashMap::default(),
         };
         risks.extend(group.chunks(size).map(risk));
@@ -200,7 +196,6 @@ pub(crate) fn risks<'f>(
     let (trial, mut place) = (Recommender::new(Trial::new(brief, all, today), &tried), 0);
     while place < risks.len() {
         let mut lead = risks[place].lead().clone();
-        lead.fixes.retain(|fix| !is_rejected(brief, fix));
         if lead.fixes.iter().any(|fix| !ends_all_retries(&risks, place, fix)) {
             lead.fixes.retain(|fix| !ends_all_retries(&risks, place, fix));
         }
@@ -211,6 +206,17 @@ pub(crate) fn risks<'f>(
         }
     }
     replace_rival_fixes(brief, &mut risks, &trial);
+    let tried = risks.len().min(1 + most_trials(brief));
+    for risk in &mut risks[..tried] {
+        // `check` still lists it with its price.
+        if risk.fix.as_ref().is_some_and(|fix| trial.only_moves_problem(risk.lead(), fix)) {
+            risk.fix = None;
+        }
+    }
+    make_fixes_agree(&mut risks[..tried], &trial);
+    for risk in &mut risks[..tried] {
+        risk.setting = setting_beside(risk, &trial);
+    }
     merge_twins(&mut risks);
     for risk in &mut risks {
         for (place, finding) in risk.findings.iter().enumerate() {
@@ -234,13 +240,60 @@ fn replace_rival_fixes(brief: &Brief, risks: &mut [Risk], trial: &Recommender<'_
             continue;
         }
         let mut lead = lead.clone();
-        lead.fixes.retain(|fix| !is_rival(fix) && !is_rejected(brief, fix));
+        lead.fixes.retain(|fix| !is_rival(fix));
         if place > most_trials(brief) {
             risks[place].fix = lead.fixes.first().cloned();
         } else {
             risks[place].fix = trial.fix(&lead);
         }
     }
+}
+
+/// Fixes that work one by one can fail together, as when each takes the same spare capacity. The later one then yields to
+/// another fix of its risk, or to none.
+fn make_fixes_agree(risks: &mut [Risk], trial: &Recommender<'_>) {
+    let works_alone = |lead: &Finding, fix: &Fix| {
+        !fix.edits.is_empty() && fix.touches != Touches::Promise && trial.hold_together(&[(lead, fix)])
+    };
+    let mut all: Vec<(usize, Finding, Fix)> = Vec::new();
+    for (place, risk) in risks.iter().enumerate() {
+        if let Some(fix) = risk.fix.as_ref().filter(|fix| works_alone(risk.lead(), fix)) {
+            all.push((place, risk.lead().clone(), fix.clone()));
+        }
+    }
+    let hold = |some: &[(usize, Finding, Fix)]| {
+        some.len() < 2 || trial.hold_together(&some.iter().map(|(_, lead, fix)| (lead, fix)).collect_vec())
+    };
+    if hold(&all) {
+        return;
+    }
+    let mut accepted: Vec<(usize, Finding, Fix)> = Vec::new();
+    for (place, mut lead, first) in all {
+        lead.fixes.retain(|own| accepted.iter().all(|(.., other)| !conflict(own, other)));
+        let mut candidate = Some(first);
+        while let Some(fix) = candidate.clone().filter(|fix| works_alone(&lead, fix)) {
+            let is_rival = accepted.iter().any(|(.., other)| conflict(&fix, other));
+            accepted.push((place, lead.clone(), fix.clone()));
+            if !is_rival && hold(&accepted) {
+                break;
+            }
+            accepted.pop();
+            let before = lead.fixes.len();
+            lead.fixes.retain(|own| own.edits != fix.edits);
+            // A fix that came from a merged risk is not among those of the first finding.
+            candidate = if is_rival || lead.fixes.len() < before { trial.fix(&lead) } else { None };
+        }
+        risks[place].fix = candidate;
+    }
+}
+
+fn setting_beside(risk: &Risk, trial: &Recommender<'_>) -> Option<Fix> {
+    if risk.fix.as_ref()?.effort() != Some(Effort::MostlyCode) {
+        return None;
+    }
+    let mut lead = risk.lead().clone();
+    lead.fixes.retain(|fix| fix.effort() == Some(Effort::Setting));
+    trial.fix(&lead).filter(|fix| !fix.edits.is_empty() && trial.hold_together(&[(&lead, fix)]))
 }
 
 /// A check that is broken with and without the changes is one risk.

@@ -55,7 +55,7 @@ pub(crate) use course::course;
 pub(crate) use deadlines::allotment;
 pub(crate) use durability::{BEYOND_RPO, LOST_WITH_PLACE, messages, one_region};
 pub use experiments::{CONTRADICTED, counterexamples, injection, remedies};
-pub(crate) use fix::FixWords;
+pub(crate) use fix::{Effort, FixWords, MOST_GROWTH};
 pub use fix::{Fix, Touches};
 pub(crate) use flows::{VIOLATED, fixes_of_repairs, violations};
 pub(crate) use limits::{BROKEN_CHECK, BROKEN_WITH_CHANGES};

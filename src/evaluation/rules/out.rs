@@ -235,6 +235,15 @@ impl Finding {
         self
     }
 
+    /// Marks the last fix as giving up something that users get today, although no field states that.
+    #[must_use]
+    pub(super) fn weakening(mut self) -> Self {
+        if let Some(last) = self.fixes.last_mut() {
+            last.touches = Touches::Promise;
+        }
+        self
+    }
+
     pub(super) fn reword_fix(&mut self, place: usize, words: FixWords) {
         self.fixes[place].text = words.in_full().into_string();
         self.trace.attach(words);

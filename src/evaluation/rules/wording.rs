@@ -22,6 +22,17 @@ pub(crate) fn name_of(at: &FieldRef) -> Option<Phrase> {
     }
 }
 
+/// The same, but a call goes by its id where another one connects the same two parts.
+pub(crate) fn unique_name_of(at: &FieldRef, w: &System<'_>) -> Option<Phrase> {
+    if let Some(call) = w.call(at.name()).filter(|call| call.at == *at)
+        && let Some(caller) = call.caller()
+        && w.calls_from(caller.id).filter(|own| own.stated().to() == call.stated().to()).count() > 1
+    {
+        return Some(Phrase::of(Named(call.id.to_string())));
+    }
+    name_of(at)
+}
+
 /// The call of a finding that is nearest to the part that fails: the last one whose callee makes none of the others.
 pub(crate) fn deepest_call<'a>(at: &[FieldRef], w: &'a System<'a>) -> Option<CallView<'a>> {
     let calls = || at.iter().filter(|at| at.kind == "call").filter_map(|at| w.call(at.name()));

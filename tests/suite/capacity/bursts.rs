@@ -36,7 +36,7 @@ fn one_warning_has_the_fewest_instances_that_meet_the_objective() {
         ("'3min'", "'8min'", "max_replicas = 8", "max_replicas = 7"),
         // Messages wait too long before the autoscaler acts: 240,000 messages / (600s + 180s) / 30/s.
         ("'1min'", "'5min'", "replicas = 11, max_replicas = 11", "replicas = 10, max_replicas = 10"),
-        ("max_replicas = 6, ", "", "replicas = 11", "replicas = 10"),
+        ("replicas = 3, max_replicas = 6, ", "replicas = 4, ", "replicas = 11", "replicas = 10"),
     ] {
         let brief = changed(MAILS, from, to);
         let found = problems(&brief);

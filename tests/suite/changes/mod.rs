@@ -97,6 +97,7 @@ fn a_command_shows_the_chosen_state_and_a_fix_goes_into_it() {
     folder.run(&["check", "a.toml", "--design", "--at", "launch"]).no();
     assert!(folder.run(&["derive", "a.toml", "--at", "lunch"]).wrong().contains("launch"));
     folder
+        .write("a.toml", &LAUNCH.replace("2400/s", "1500/s"))
         .run(&["fix", "a.toml", "--at", "launch", "--rule", checked(LAUNCH)["findings"][0]["rule"].as_str().unwrap()])
         .ok();
     let file: toml::Table = folder.read("a.toml").parse().unwrap();

@@ -12,7 +12,7 @@ fn a_provider_below_the_objective() {
         no answer from stripe = fails";
     assert_documents(
         &session(NEW, script),
-        &["promises only 99.9%", "21.6 min too much downtime", "*Fix:* queue the call to `stripe`"],
+        &["promises only 99.9%", "21.6 min too much downtime", "*Fix:* agree on a higher SLA with `stripe`"],
     );
 }
 

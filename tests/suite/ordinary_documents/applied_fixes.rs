@@ -18,8 +18,9 @@ fn the_document_check_and_fix_agree_on_a_fix_that_leaves_advice() {
         let fixed = folder.run(&["fix", "--rule", "RTY-02"]).ok();
         for output in [&document_of(&text), &checked, &fixed] {
             assert_has(output, &["set a retry budget of 10% on both calls"]);
-            assert_lacks(output, &["retry only at", "weakens a requirement"]);
+            assert_lacks(output, &["fix: retry only at", "*Fix:* retry only at", "weakens a requirement"]);
         }
+        assert_lacks(&fixed, &["retry only at"]);
         assert_has(fixed.split_once("Resolved findings").unwrap().1, &["RTY-02"]);
     }
 }

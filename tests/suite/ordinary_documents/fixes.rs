@@ -56,8 +56,10 @@ fn a_fix_of_a_timeout_names_its_call_and_its_price() {
         let entry = ("entry_service = \"tracker\"", "entry_service = \"gateway\"");
         document(&[entry, ("timeout = \"300ms\", attempts = 1", store)], edge)
     };
-    let wanted =
-        ["make one attempt of 900 ms; a conflict then fails the call", "Proposed for `tracker` → `parcels`: make"];
+    let wanted = [
+        "make one attempt of 900 ms (a setting); a conflict then fails the call",
+        "Proposed for `tracker` → `parcels`: make",
+    ];
     assert_has(&text("timeout = '2s', attempts = 3, retry_on = ['conflict']"), &wanted);
     assert_lacks(&text("timeout = '2s', attempts = 3"), &["a conflict"]);
 }

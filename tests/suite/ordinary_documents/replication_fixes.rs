@@ -127,7 +127,7 @@ fn no_fix_needs_a_feature_that_the_product_lacks() {
         (store("redis", 1, NO_LOSS, ""), "unlike Redis", "wait for a replica"),
         (store("redis", 3, OWN_WRITES, ""), "unlike Redis", "change the setting"),
         (store("redis", 3, OWN_WRITES, "read_path = 'follower'"), "a failure can still break the claim", "token"),
-        (store("cassandra", 3, LATEST, ""), "serial reads).", "logical versions"),
+        (store("cassandra", 3, LATEST, ""), "serial reads; a setting).", "logical versions"),
         (store("elasticsearch", 3, OWN_WRITES, "read_path = 'nearest'"), "after a refresh", "read from the leader"),
         (store("dynamodb_global_tables", 3, ORDERED, ""), "to one site", "consensus"),
     ];

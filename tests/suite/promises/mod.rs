@@ -163,7 +163,8 @@ fn calls_in_sequence_add_up_and_an_order_that_is_not_stated_is_open() {
 fn a_wide_fan_out_is_shown_only_with_hedged_requests() {
     let (id, prices) = ("objective/slo.fast", r#"{ p50 = "10ms", p99 = "60ms", p999 = "900ms" }"#);
     let wide = "per_request = 50, parallel = true, idempotency.mode = \"natural\"";
-    page(wide, prices).has(id, "open", "service.web.latency.p99");
+    // One of 50 calls takes its p99.9 for 4.9% of the requests.
+    page(wide, prices).has(id, "broken", "the slowest of 50 calls to prices takes 900ms");
     let hedged = format!(r#"{wide}, hedge = {{ after = "p95", max = 1, budget = "5%" }}"#);
     page(&hedged, prices).has(id, "kept", "along the path");
     page(&hedged.replace("5%", "1%"), prices).has(id, "open", "service.web.latency.p99");

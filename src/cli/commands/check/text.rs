@@ -167,6 +167,7 @@ impl FileText<'_> {
         } else {
             page.say(2, &lead.text);
             risk.fix.iter().for_each(|fix| page.say(2, &format!("fix: {}", fix.says())));
+            risk.setting.iter().for_each(|fix| page.say(2, &format!("or: {}", fix.says())));
         }
         for group in by_rule(&risk.findings[1..]) {
             self.in_short(page, &group, MAX_PER_RULE - usize::from(group[0].rule == lead.rule));

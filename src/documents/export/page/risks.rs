@@ -93,8 +93,9 @@ fn list(p: &Page<'_>, places: Range<usize>) -> String {
         (0..risks.len()).filter(|place| !steps(p, &risks[*place]).is_empty()).take(TOLD).collect_vec();
     let item = |place: usize| {
         let (risk, number) = (&risks[place], format!("{}. ", place + 1));
-        let fix =
-            risk.fix.as_ref().map_or_else(String::new, |fix| format!("*Fix:* {}.", fix_in_full(p.system(), risk, fix)));
+        let fix = line([("*Fix:*", &risk.fix), ("*Or:*", &risk.setting)].map(|(label, fix)| {
+            fix.as_ref().map_or_else(String::new, |fix| format!("{label} {}.", fix_in_full(p.system(), risk, fix)))
+        }));
         let steps = if told.contains(&place) { steps(p, risk) } else { Vec::new() };
         let headline = format!("**{}**", p.sentence(risk.headline(p.system())));
         let first = line([headline, consequence_before(p.system(), risk, &steps)]);

@@ -3,7 +3,7 @@
 use super::Cell;
 use crate::evaluation::assessment::risks::{Risk, is_unsafe_repeat};
 use crate::evaluation::numbers::prelude::*;
-use crate::evaluation::rules::{Topic, Touches};
+use crate::evaluation::rules::{Effort, Topic, Touches};
 use crate::model::brief::Edit;
 
 pub(crate) struct Safeguards {
@@ -19,7 +19,7 @@ pub(crate) fn of(w: &System<'_>, risk: &Risk) -> Option<Safeguards> {
     let edits = fix.plain_edits(w.written());
     Some(Safeguards {
         guardrail: Cell::stated(guardrail(w, risk, &edits)),
-        rollback: Cell::stated(rollback(w, risk, &edits)),
+        rollback: Cell::stated(rollback(w, risk, &edits, fix.effort() >= Some(Effort::MostlyCode))),
     })
 }
 
@@ -55,7 +55,7 @@ fn guardrail(w: &System<'_>, risk: &Risk, edits: &[Edit]) -> Option<Phrase> {
     })
 }
 
-fn rollback(w: &System<'_>, risk: &Risk, edits: &[Edit]) -> Option<Phrase> {
+fn rollback(w: &System<'_>, risk: &Risk, edits: &[Edit], is_code: bool) -> Option<Phrase> {
     let (kind, _, field) = edits.first().and_then(split).unwrap_or((risk.lead().at.first()?.kind, "", ""));
     let old = |edit: &Edit| {
         let old = w.written().get(edit.path())?;
@@ -74,6 +74,7 @@ fn rollback(w: &System<'_>, risk: &Risk, edits: &[Edit]) -> Option<Phrase> {
         }
         _ if kind == "phase" || edits.iter().any(|edit| moves_data(w, edit)) => return None,
         [] => return None,
+        _ if is_code => phrase!("revert the code"),
         _ if edits.iter().any(|edit| adds_replicas(w, edit)) => {
             phrase!("restore the present settings, then remove the new replicas")
         }

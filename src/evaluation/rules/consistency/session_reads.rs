@@ -34,6 +34,21 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             } else {
                 latest(found, &o)
             };
+            let found = match crate::evaluation::numbers::failover::lag_of(&o.dataset, &mut Provenance::new()) {
+                Some((ms, _))
+                    if !has_sites
+                        && claim.has(Guarantee::Ryw)
+                        && o.dataset.replication().stated().async_lag().is_some() =>
+                {
+                    found
+                        .advise(phrase!(
+                            "after a write, send the reads of that user to the leader for at least {}",
+                            show_ms(ms)
+                        ))
+                        .at_price("a replica that is further behind has to be taken out")
+                }
+                _ => found,
+            };
             found.fix(
                 2,
                 "send a session token: a follower that is behind waits or forwards the read",

@@ -1,6 +1,8 @@
 //! Divides each deadline among the calls below it. Needs add up from the last calls, and spare time flows back down.
 
 use super::healthy::shortest;
+use crate::evaluation::numbers::latency::calls::healthy_ms;
+use crate::evaluation::numbers::latency::reading::PLAUSIBLE;
 use crate::evaluation::rules::prelude::*;
 
 /// The timeout as a multiple of the tail where another attempt or an inner timeout follows, and the least for a retry.
@@ -28,10 +30,12 @@ pub(crate) struct Freedom {
     pub retries: bool,
     /// Timeouts outlast a lost packet and a new connection, as far as the deadline has room.
     pub outlasts_losses: bool,
+    /// A workload without a deadline has the time of its latency objective.
+    pub fits_objectives: bool,
 }
 
 impl Freedom {
-    pub const ALL: Self = Self { retries: true, outlasts_losses: true };
+    pub const ALL: Self = Self { retries: true, outlasts_losses: true, fits_objectives: true };
 }
 
 #[derive(Debug, Clone, Copy, Default)]
@@ -65,6 +69,8 @@ pub(crate) struct Allotted {
     pub no_retry: Option<&'static str>,
     pub is_known: bool,
     pub is_last: bool,
+    /// Whether a deadline leaves it less time than it could use.
+    is_shortened: bool,
     trip: f64,
     need: Need,
 }
@@ -85,7 +91,8 @@ pub(crate) struct Allotment {
 }
 
 pub(crate) fn allotment<'a>(w: &'a System<'_>) -> &'a Allotment {
-    w.memo.allotment.get_or_init(|| Allotment::new(w, Freedom::ALL))
+    // No caller gives up at its latency objective, so a fix must not fail the requests that miss it.
+    w.memo.allotment.get_or_init(|| Allotment::new(w, Freedom { fits_objectives: false, ..Freedom::ALL }))
 }
 
 /// The times of a call, if its latency is stated and every deadline can be kept.
@@ -97,19 +104,24 @@ pub(super) fn allotted<'a>(w: &'a System<'_>, c: &CallView<'_>) -> Option<&'a Al
 /// The shortest timeout that few healthy calls exceed.
 pub(super) fn tight(w: &System<'_>, c: &CallView<'_>) -> Option<Span> {
     let callee = c.callee()?;
-    let (latency, trip) = (callee.stated().latency().as_ref()?, trip(w, c, &callee));
-    Some(rounded_up((latency.p999.map(Span::get).or(latency.p99.map(|p99| TIGHT * p99.get()))? + trip).max(1.0)))
+    let (latency, trip) = (c.latency(), trip(w, c, &callee));
+    Some(rounded_up((latency.p999.or(latency.p99.map(|p99| TIGHT * p99))? + trip).max(1.0)))
 }
 
 /// The timeout for the fix of a single call, with its reason.
 pub(super) fn proposed(w: &System<'_>, c: &CallView<'_>) -> (Span, &'static str) {
     match (allotted(w, c).filter(|own| own.attempts > 0), tight(w, c)) {
-        (Some(own), _) => (Span::base(own.timeout), "its share of the deadline"),
+        (Some(own), _) if own.is_shortened => (Span::base(own.timeout), "its share of the deadline"),
+        (Some(own), _) => (Span::base(own.timeout), "well above the usual latency"),
         (None, Some(least)) => (least, "well above the usual latency"),
-        (None, None) => match by_threads(w, c) {
-            Some(timeout) => (timeout, "a hanging callee then holds a quarter of the threads"),
-            None => (Span::natural(1000.0), "no measurements yet"),
-        },
+        (None, None) => {
+            let (usual, why) = match by_threads(w, c) {
+                Some(timeout) => (timeout, "a hanging callee then holds a quarter of the threads"),
+                None => (Span::natural(1000.0), "no measurements yet"),
+            };
+            let least = rounded_up(PLAUSIBLE * healthy_ms(c));
+            if usual.get() < least.get() { (least, "five times the usual time") } else { (usual, why) }
+        }
     }
 }
 
@@ -124,7 +136,8 @@ pub(in crate::evaluation::rules) fn by_threads(w: &System<'_>, c: &CallView<'_>)
     let all = threads(w, c)?;
     let attempts = if c.retries() { c.retry().within_budget() } else { 1.0 };
     let ms = 1000.0 * HELD_THREADS * all / (c.admitted().filter(|load| load.proven > 0.0)?.peak * attempts);
-    Some(Span::natural(even(ms.min(LONGEST_MS), 0.0))).filter(|_| ms >= LOST_SEGMENT_MS)
+    let ms = even(ms.min(LONGEST_MS), 0.0);
+    (ms >= LOST_SEGMENT_MS.max(TIGHT * healthy_ms(c))).then(|| Span::natural(ms))
 }
 
 /// The p99 of the round trip, which the latency of an external service includes.
@@ -198,7 +211,7 @@ impl Allotment {
                 own.add_up(w, &c, (link.call, link.to), &workloads, freedom);
             }
         }
-        own.hand_down(w, &workloads);
+        own.hand_down(w, &workloads, freedom);
         own
     }
 
@@ -234,11 +247,11 @@ impl Allotment {
         freedom: Freedom,
     ) {
         let Some(callee) = c.callee() else { return };
-        let (inner, measured) = (awaited(w, to, None), callee.stated().latency().clone().unwrap_or_default());
+        let (inner, measured) = (awaited(w, to, None), c.latency());
         // Only a measurement has the time that a last callee waits for its stores.
         let is_known = measured.p99.is_some()
             || if inner.is_empty() { callee.service_time_p99().stated() } else { own_tail(&callee).is_some() };
-        self.missing.extend((!is_known).then(|| callee.at.field("latency.p99")));
+        self.missing.extend((!is_known).then(|| c.latency_p99().at));
         let each = workloads
             .iter()
             .filter(|id| id.is_none_or(|id| c.made_for(id)))
@@ -248,7 +261,7 @@ impl Allotment {
         });
         let trip = trip(w, c, &callee);
         let is_known = is_known && inner.iter().all(|one| self.calls[one.call].is_known);
-        let (own, tail) = (&mut self.calls[call], measured.p99.map_or(tail, Span::get) + trip);
+        let (own, tail) = (&mut self.calls[call], measured.p99.unwrap_or(tail) + trip);
         (own.tail, own.trip, own.is_known, own.backoff) = (tail, trip.ceil(), is_known, even(tail.min(100.0), 1.0));
         own.is_last = inner.is_empty();
         let twice = |timeout: f64| 2.0 * timeout + own.backoff;
@@ -270,10 +283,11 @@ impl Allotment {
         own.need = Need { least, fair: fair.max(least), wish: wish.max(least) };
     }
 
-    fn hand_down(&mut self, w: &System<'_>, workloads: &[Option<&Id>]) {
+    fn hand_down(&mut self, w: &System<'_>, workloads: &[Option<&Id>], freedom: Freedom) {
         let mut rooms = vec![vec![f64::INFINITY; w.graph.services.len()]; workloads.len()];
         for (place, x) in w.workloads().enumerate() {
-            if let Some((entry, deadline)) = w.graph.reach[place].entry.zip(x.deadline().value) {
+            let deadline = if freedom.fits_objectives { x.deadline().value } else { *x.stated().deadline() };
+            if let Some((entry, deadline)) = w.graph.reach[place].entry.zip(deadline) {
                 rooms[place][entry] = deadline.get();
                 self.shortfalls.extend(self.shortfall(w, *x.id, entry, deadline.get()).map(Phrase::into_string));
             }
@@ -298,6 +312,7 @@ impl Allotment {
             for (calls, room) in calls.iter().zip(&mut rooms) {
                 for one in calls {
                     let own = &mut self.calls[one.call];
+                    own.is_shortened = granted[one.call] < own.need.wish;
                     let half = (granted[one.call] - own.backoff) / 2.0;
                     own.no_retry =
                         own.no_retry.or((half < (TIGHT * own.tail).max(1.0)).then_some("no time for a retry"));

@@ -3,11 +3,11 @@
 use indexmap::IndexMap;
 
 use super::allotment::{proposed, tight};
-use super::healthy::round_trip;
 use super::{callee_p99, checks_remaining, down, meet, source, timeout_ms, waits};
+use crate::evaluation::numbers::latency::calls::healthy_ms;
 use crate::evaluation::rules::prelude::*;
 use crate::formulas::deadline::{attempts_that_fit, timeout_that_fits};
-use crate::model::system::wait::{hard_limit, left_for, wait_of};
+use crate::model::system::wait::{Limit, hard_limit, wait_of};
 
 /// A fix that raises more limits than this is no small change, and `plan --calls` sets them all at once.
 const MOST_RAISED: usize = 40;
@@ -37,14 +37,14 @@ pub(super) fn with_fixes(finding: Finding, w: &System<'_>, c: &CallView<'_>, own
 pub(super) fn suggested(w: &System<'_>, c: &CallView<'_>) -> (Span, Phrase) {
     let (usual, why) = proposed(w, c);
     let mut t = Provenance::new();
-    let (Some(wait), Some((left, who))) = (wait_of(c, &mut t), left_for(w, c, &mut t)) else {
+    let (Some(wait), Some((left, who))) = (wait_of(c, &mut t), stated_limit(w, c)) else {
         return (usual, why.into());
     };
     let room = super::allotment::allotted(w, c).map_or(left, super::allotment::Allotted::total).min(0.9 * left);
     let each = timeout_that_fits(room, wait.attempts, &wait.backoff).ok().flatten().and_then(down);
     let each = each.filter(|each| may_shorten(w, c, usual.get(), each.get()));
     // No attempt is of use once the caller has given up.
-    let fits = each.or_else(|| down(room).filter(|one| one.get() > callee_p99(c)));
+    let fits = each.or_else(|| down(room).filter(|one| one.get() > healthy_ms(c)));
     fits.filter(|fits| fits.get() < usual.get()).map_or((usual, why.into()), |fits| (fits, who.describe(w)))
 }
 
@@ -76,7 +76,7 @@ pub(super) fn fewer_attempts(w: &System<'_>, c: &CallView<'_>, timeout: f64) -> 
 /// Shorter timeouts that fit: for all attempts, and for one.
 fn shorter(w: &System<'_>, c: &CallView<'_>, own: f64) -> Vec<(Phrase, Vec<Edit>)> {
     let mut t = Provenance::new();
-    let (Some(wait), Some((left, _))) = (wait_of(c, &mut t), left_for(w, c, &mut t)) else { return Vec::new() };
+    let (Some(wait), Some((left, _))) = (wait_of(c, &mut t), stated_limit(w, c)) else { return Vec::new() };
     // Without a reserve, a tenth is left for the caller itself.
     let room = if reserve(c) > 0.0 { left } else { 0.9 * left };
     let room = super::allotment::allotted(w, c).map_or(room, |share| room.min(share.total()));
@@ -90,7 +90,7 @@ fn shorter(w: &System<'_>, c: &CallView<'_>, own: f64) -> Vec<(Phrase, Vec<Edit>
         out.push((phrase!("set the timeout to {each}, so that all {attempts} attempts fit"), edits));
     }
     // The caller gives up before this timeout anyway, so only a callee that is known to be slower rules it out.
-    if let Some(one) = down(room).filter(|one| own >= left && one.get() > healthy(w, c)) {
+    if let Some(one) = down(room).filter(|one| own >= left && one.get() > healthy_ms(c)) {
         let timeout = set(&c.at, "timeout", one.to_string());
         out.push(match attempts {
             1 => (phrase!("set the timeout to {one}"), vec![timeout]),
@@ -210,10 +210,8 @@ fn up(ms: f64) -> Span {
     if ms % 1000.0 == 0.0 { exact_span(ms) } else { Span::base(ms) }
 }
 
-/// The longest stated time that a healthy callee needs, ms; 0 if none is stated.
-fn healthy(w: &System<'_>, c: &CallView<'_>) -> f64 {
-    let Some(callee) = c.callee() else { return 0.0 };
-    let times = [callee.latency_p50(), callee.latency_p99(), callee.service_time_mean(), callee.service_time_p99()];
-    let stated = times.into_iter().filter(Known::stated).filter_map(|time| time.value).map(Span::get);
-    stated.reduce(f64::max).map_or(0.0, |ms| ms + round_trip(w, c.caller().as_ref(), &callee, &mut Provenance::new()))
+/// The time after which a caller above a call is stated to give up. A latency objective is no such limit.
+fn stated_limit(w: &System<'_>, c: &CallView<'_>) -> Option<(f64, Limit)> {
+    let mut t = Provenance::new();
+    hard_limit(w, c, &mut t).filter(|_| !t.any_assumed())
 }

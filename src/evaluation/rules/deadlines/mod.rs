@@ -27,6 +27,9 @@ pub(super) const RULES: &[&Rule] = &[
     &callee_works_on::RULE,
 ];
 
+/// The meaning of a timeout in a fix. A limit on each read, or one that the server enforces, frees no thread in a hang.
+pub(super) const WHOLE_CALL: &str = "the client has to enforce it on the whole call, with the wait for a connection";
+
 /// Whether the caller waits for the response.
 fn waits(c: &CallView<'_>) -> bool {
     *c.stated().r#async() != Some(true)
@@ -55,9 +58,9 @@ fn timeout_ms(c: &CallView<'_>) -> Option<f64> {
     }
 }
 
-/// The stated p99 of the callee, ms; 0 if it is not stated.
+/// The stated p99 of a call or of its callee, ms; 0 if it is not stated.
 fn callee_p99(c: &CallView<'_>) -> f64 {
-    c.callee().and_then(|s| s.stated().latency().as_ref()?.p99).map_or(0.0, Span::get)
+    c.latency().p99.unwrap_or(0.0)
 }
 
 /// Rounds down to whole milliseconds; None below one.

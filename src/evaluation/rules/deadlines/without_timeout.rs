@@ -62,6 +62,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 .condition("the client sets no timeout by itself")
                 .fields(["timeout"])
                 .fix(0, text, edits)
+                .at_price(super::WHOLE_CALL)
         });
     }
 }

@@ -1,6 +1,7 @@
 //! The fixes that keep acknowledged writes through the failover of a single leader, for every rule that needs them.
 
 use crate::evaluation::rules::prelude::*;
+use crate::model::brief::catalogue::Ability;
 use crate::model::brief::field_names::edits_in_words;
 
 /// Adds the fixes that give a new leader every acknowledged write, although `losses` machines are lost.
@@ -31,7 +32,9 @@ pub(in crate::evaluation::rules) fn keep_writes(finding: Finding, d: &DatasetVie
 
 /// The advice for a product that cannot wait for a replica.
 pub(in crate::evaluation::rules) fn other_store(d: &DatasetView<'_>) -> Option<String> {
-    d.is_only_asynchronous().then(|| {
+    let r = d.replication();
+    let copies_later = r.can(Ability::AsynchronousZones) && r.can(Ability::AsynchronousRegions);
+    (d.is_only_asynchronous() || copies_later).then(|| {
         format!("keep the data in a store that confirms writes on several replicas, unlike {}", d.product_title())
     })
 }

@@ -131,5 +131,7 @@ fn longer(w: &System<'_>, finding: Finding, at: &FieldRef, need: &Horizon, queue
     let mut edits = vec![set(at, "idempotency.window", keep.to_string())];
     edits.push(set(&q.at, "max_age", age.to_string()));
     edits.push(set(&q.at, "max_receives", i64::try_from(receives).unwrap_or(5)));
-    finding.fix(1, format!("drop messages older than {age}, and keep keys for {keep}"), edits)
+    finding
+        .fix(1, format!("drop messages older than {age}, and keep keys for {keep}"), edits)
+        .at_price("a longer outage then loses messages")
 }

@@ -168,7 +168,13 @@ fn replace_provider(w: &System<'_>, provider: &ServiceView<'_>, enough: bool, mu
             ]);
         }
         let words = phrase!("queue the call to {}, with an idempotency key: confirm the request first", provider.id);
-        finding = finding.fix(3, words, edits).at_price("this works only if the response does not depend on that call");
+        finding = finding
+            .fix(3, words, edits)
+            .at_price("this works only if the response does not depend on that call")
+            .weakening();
     }
-    finding.advise(phrase!("add a second provider, and switch to it while {} is down", provider.id))
+    finding.advise(phrase!(
+        "agree on a higher SLA with {}, add a second provider, or respond without it while it is down",
+        provider.id
+    ))
 }

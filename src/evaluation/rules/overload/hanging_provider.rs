@@ -1,6 +1,7 @@
 //! OVL-25: calls to a dependency that hangs take all threads of a service, also from requests that do not need it.
 
 use crate::evaluation::numbers::served::{Limit, Model, Slowdown, World, healthy, served};
+use crate::evaluation::rules::deadlines::WHOLE_CALL;
 use crate::evaluation::rules::deadlines::allotment::by_threads;
 use crate::evaluation::rules::prelude::*;
 
@@ -69,10 +70,30 @@ fn report(rule: &'static Rule, w: &System<'_>, c: &CallView<'_>, limit: &Limit, 
             if limit.supply().is_some_and(|threads| held < threads) {
                 finding = finding
                     .set(0, format!("lower the timeout to {shorter}"), "timeout", shorter.to_string())
-                    .at_price(format!("the calls then hold {held} threads{risk}"));
+                    .at_price(format!("the calls then hold {held} threads{risk}; {WHOLE_CALL}"));
             }
+        }
+        if let Some(size) = bulkhead(w, c) {
+            let words =
+                phrase!("limit each instance to {size} calls to {} at once, and reject further ones", callee.id);
+            finding = finding.fix(2, words, vec![set(&c.at, "max_concurrency", size), set(&c.at, "max_pending", 0)]);
         }
         let or_queue = if c.is_optional() { "" } else { ", or move them behind a queue" };
         finding.advise(phrase!("limit the concurrent calls to {} and reject the others{or_queue}", callee.id))
     });
+}
+
+/// The calls in flight for one instance: a quarter of its threads, or more if healthy calls need them. `None` if those need
+/// nearly all.
+fn bulkhead(w: &System<'_>, c: &CallView<'_>) -> Option<i64> {
+    /// Random arrivals rarely have more calls in flight than this multiple of the mean, and one more.
+    const MARGIN: f64 = 3.0;
+    let limit = w.threads_of(c.caller()?.id)?;
+    let threads = *limit.stated().limit().as_ref()?.value()? as f64;
+    let instances = limit.copies(&mut Provenance::new())?.least;
+    let busy = c.admitted_peak()? * c.held().map_or(0.0, |held| held.ms) / 1000.0 / instances;
+    let size = (threads / 4.0).max(MARGIN * busy + 1.0).ceil();
+    let is_per_instance = *limit.stated().scope() == Some(LimitScope::Instance);
+    let is_tighter = c.stated().max_concurrency().is_none_or(|now| size <= now as f64);
+    (is_per_instance && is_tighter && size <= 0.75 * threads).then_some(size as i64)
 }

@@ -18,6 +18,7 @@ mod over_capacity;
 mod poison_message;
 mod queueing_delay;
 mod redelivered;
+mod relief;
 mod replica_load;
 mod shared_breaker;
 mod simulated;
@@ -28,6 +29,8 @@ mod unbounded_queue;
 mod unknown_capacity;
 mod unnoticed_backlog;
 mod without_shedding;
+
+pub(super) use relief::more_instances;
 
 use super::Rule;
 use crate::evaluation::rules::prelude::*;

@@ -1,6 +1,6 @@
 //! OVL-09: the use of a resource exceeds its limit, or is about to.
 
-use super::{PLANNED, counted, error_if};
+use super::{PLANNED, counted, error_if, more_instances};
 use crate::evaluation::numbers::served::{Limit, World};
 use crate::evaluation::numbers::sizing::{Row, Subject, Weight, sizing};
 use crate::evaluation::rules::allotment;
@@ -281,8 +281,14 @@ impl Resource<'_> {
         if found.trace.deciding().iter().any(|input| input.at == call.max_pending().at) {
             found.condition = phrase!("calls wait while the pool of {} is full", call.at.named());
         }
+        // A limit on one of the calls would leave the others in the same line.
+        if w.limits().any(|l| l.sharers().iter().any(|own| own.id == call.id)) {
+            let words = phrase!("give each callee its own pool, and reject the calls that find it full");
+            found.repair = Some((words, Vec::new()));
+            return found.need.is_finite().then_some(found);
+        }
         let bulkhead = (self.limit / 2.0).floor().max(1.0) as i64;
-        let is_timed = call.callee().is_some_and(|to| to.latency_p99().stated());
+        let is_timed = call.latency_p99().stated();
         found.repair = Some(match allotment::by_threads(w, &call) {
             Some(timeout) if !is_timed => (
                 phrase!(
@@ -338,6 +344,13 @@ fn check(rule: &'static Rule, l: &LimitView<'_>, out: &mut Out<'_>) {
             Some((words, edits)) if alone => finding = finding.fix(1, words, edits),
             Some((words, _)) => finding = finding.advise(words),
             None => {}
+        }
+        if l.stated().peak_use().is_none() {
+            finding = more_instances(finding, l, worst.need * HEADROOM / limit);
+        }
+        // One thread is a design: a machine for each job, or work that must not run in parallel.
+        if limit == 1.0 && *l.stated().kind() == Some(ResourceLimitKind::Threads) {
+            return finding.advise("add instances, or shorten the work");
         }
         let (per_day, need) = ((86_400.0 * need * HEADROOM).round(), (need * HEADROOM).ceil());
         // The limit also has to suffice after a tolerated loss.

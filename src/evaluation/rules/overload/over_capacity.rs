@@ -126,6 +126,7 @@ fn service(rule: &'static Rule, w: &System<'_>, s: &ServiceView<'_>, out: &mut O
                 ))
                 .fields(["capacity"])
                 .condition(phrase!("{} or more reach it at the peak", per_s(capacity.get())));
+            let finding = super::relief::paced(finding, s, capacity.get());
             match s.partitions_for(load / most / capacity.get() * s.working_share()) {
                 Some(needed) => finding.advise(phrase!(
                     "use {needed} partitions and instances for {percent}% utilisation"

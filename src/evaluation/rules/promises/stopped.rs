@@ -1,8 +1,10 @@
 //! PRM-01: a part does not survive a failure that the brief tolerates.
 
 use crate::evaluation::numbers::served::{Harm, tolerance::tolerance};
+use crate::evaluation::rules::overload::PLANNED;
 use crate::evaluation::rules::prelude::*;
 use crate::order::Order;
+use crate::text::number::whole_percent;
 
 rule!("PRM-01" "tolerated-failure-stops-requests" Error Justified Outage, "a tolerated failure stops requests", topic Failover,
     headline "a tolerated failure stops requests at {part}"; looks_back);
@@ -50,9 +52,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                 }
                 "rto" => with_rto(finding, w, harm),
                 "capacity" => finding.advise("add capacity for that load"),
-                "limit" | "max_concurrency" | "crashes_at" => {
-                    finding.advise("allow more threads or connections, or shorten the timeouts of the calls that wait")
-                }
+                "limit" | "max_concurrency" | "crashes_at" => with_larger_pool(finding, w, harm)
+                    .advise("shorten or limit the calls that wait, or allow more threads or connections"),
                 "readiness.depends_on" | "liveness.depends_on" => {
                     finding.fix(0, "probe only the instance itself", vec![Edit::unset(harm.field.to_string())])
                 }
@@ -123,6 +124,12 @@ fn placed(finding: Finding, w: &System<'_>, harm: &Harm, kind: PromiseKind) -> F
         PromiseKind::ZoneLoss => (regions.into_iter().flatten().map(|zone| vec![zone]).collect_vec(), "zones"),
         _ => (regions, "regions"),
     };
+    // The standby of a hosted database stays in its region.
+    let hosted =
+        w.dataset(harm.at.name()).filter(|d| d.at == harm.at && d.is_opaque() && d.replication().idle_standbys() > 0);
+    if hosted.is_some() && kind != PromiseKind::ZoneLoss {
+        return finding.advise("keep a replica in another region, and promote it after the loss");
+    }
     let replicas =
         harm.at.id.filter(|_| harm.at.kind == "dataset").and_then(|id| w.dataset(&id)?.replication().n().value);
     let n = replicas.map_or(places.len(), |n| usize::try_from(n).unwrap_or(0));
@@ -132,6 +139,21 @@ fn placed(finding: Finding, w: &System<'_>, harm: &Harm, kind: PromiseKind) -> F
     }
     let words = phrase!("place it in several {name}: {}", zones.iter().map(Named).joined(", "));
     finding.set(3, words, harm.field.field, Value::Array(zones.into_iter().map(Value::from).collect_vec()))
+}
+
+/// Adds the fix for a pool that is too small for calls which all end.
+fn with_larger_pool(finding: Finding, w: &System<'_>, harm: &Harm) -> Finding {
+    let pool = w.limits().find(|l| l.limit().at == harm.field && *l.stated().kind() == Some(ResourceLimitKind::Pool));
+    let size = w.used().get(&harm.field.to_string()).and_then(|size| size.as_integer());
+    let (Some(size), Some(times)) = (size, harm.overuse.filter(|times| times.is_finite())) else { return finding };
+    if pool.is_none() && harm.field.field != "max_concurrency" {
+        return finding;
+    }
+    let size = (size as f64 * times / PLANNED).ceil() as i64;
+    let is_of_each = pool.is_none_or(|l| *l.stated().scope() == Some(LimitScope::Instance));
+    let whose = if is_of_each { " of each instance" } else { "" };
+    let words = format!("raise the pool{whose} to {size}, for at most {} utilisation", whole_percent(PLANNED));
+    finding.fix(1, words, vec![Edit::set(harm.field.to_string(), size)])
 }
 
 fn with_rto(finding: Finding, w: &System<'_>, harm: &Harm) -> Finding {

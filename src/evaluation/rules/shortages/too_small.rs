@@ -2,8 +2,9 @@
 
 use crate::evaluation::numbers::capacity::MAX_AFTER_FAILURE;
 use crate::evaluation::numbers::sizing::{Member, Resource, Row, Subject, sizing};
-use crate::evaluation::rules::overload::PLANNED;
+use crate::evaluation::rules::overload::{PLANNED, more_instances};
 use crate::evaluation::rules::prelude::*;
+use crate::evaluation::rules::{FixWords, MOST_GROWTH};
 use crate::text::number::whole_percent;
 
 rule!(
@@ -49,11 +50,16 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         }
         super::report(rule, row, out, |finding| {
             if let Some(instances) = enough_instances(w, row) {
+                let times = instances / w.service(row.name()).and_then(|s| *s.stated().replicas()).unwrap_or(1) as f64;
+                if times > MOST_GROWTH {
+                    let FixWords { action, price, .. } = FixWords::of_gap(times);
+                    return finding.advise(action).at_price(price);
+                }
                 let most = whole_percent(MAX_AFTER_FAILURE);
                 return finding
                     .advise(format!("run {instances} instances of this size, for at most {most} utilisation"));
             }
-            with_higher_limit(finding, row).advise(match row.resource {
+            with_higher_limit(with_more_instances(finding, w, row), row).advise(match row.resource {
                 _ if row.subject == Subject::Busiest(Member::Consumer) => {
                     "run more consumers, so that each reads fewer partitions"
                 }
@@ -83,6 +89,13 @@ fn enough_instances(w: &System<'_>, row: &Row) -> Option<f64> {
     let now = s.stated().replicas().filter(|_| grows_with_instances && s.stated().sites().is_none())? as f64;
     let zones = s.spread_against(FailureMode::ZoneLoss).map_or(1.0, |(_, zones)| zones as f64);
     Some((now * row.need? / row.has? / MAX_AFTER_FAILURE / zones).ceil() * zones).filter(|all| all.is_finite())
+}
+
+fn with_more_instances(finding: Finding, w: &System<'_>, row: &Row) -> Finding {
+    match (w.limits().find(|l| l.limit().at == row.field), row.need, row.has) {
+        (Some(limit), Some(need), Some(has)) => more_instances(finding, &limit, need / has),
+        _ => finding,
+    }
 }
 
 /// Adds the fix for threads, workers or a pool, with the usual headroom.

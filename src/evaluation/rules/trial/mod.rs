@@ -19,7 +19,7 @@ use crate::model::brief::{Brief, Date, Edit};
 use crate::model::system::System;
 use crate::model::system::resolved::Simulates;
 use crate::order::Order;
-use standing::Standing;
+use standing::{Price, Standing};
 use variant::{Judged, Method, try_change};
 
 use crate::collect::CollectVec;
@@ -60,16 +60,25 @@ impl After {
     }
 }
 
-#[derive(Debug, Clone, Copy, PartialEq)]
+#[derive(Debug, Clone, PartialEq)]
 enum Outcome {
-    /// The finding is gone; the rule, if any, then reports that another promise is broken.
-    Settles(Option<&'static Rule>),
+    /// The finding is gone, and the price names whatever gets worse.
+    Settles(Option<Price>),
+    /// The finding is gone, and this rule then reports that another promise is broken.
+    Breaks(&'static Rule),
     /// The finding is gone, but the model check finds another violation of the same claim.
     Uncovers,
     /// The finding stays, and nothing gets worse.
     Remains,
     /// The edits cannot be applied, or cause an error of this rule.
     Harms(Option<&'static Rule>),
+}
+
+impl Outcome {
+    /// Whether the finding is gone, and nothing else goes beyond its limit.
+    fn fits(&self) -> bool {
+        matches!(self, Self::Settles(price) if price.as_ref().is_none_or(|price| !price.is_excessive))
+    }
 }
 
 /// Whether a finding that is still reported after its fix counts as not fixed. A proven finding is settled once it is
@@ -147,13 +156,10 @@ impl<'a> Trial<'a> {
         tried.unwrap_or((Outcome::Harms(None), Vec::new()))
     }
 
-    /// The rule for a peak or a tolerated failure that only the changed brief does not serve.
-    fn new_harm(&self, after: &Standing) -> Option<&'static Rule> {
-        if after.is_sound() {
-            return None;
-        }
+    /// The outcome of a fix that has settled its finding, by all that it has made worse.
+    fn side_effects(&self, after: &Standing) -> Outcome {
         let before = self.standing.get_or_init(|| Standing::of(&System::new(self.brief).simulating(Simulates::Never)));
-        after.loss_since(before)
+        after.loss_since(before).map_or_else(|| Outcome::Settles(after.price_since(before)), Outcome::Breaks)
     }
 
     /// The findings of the unchanged brief that appear only without a simulation, because a failed run reports their cause.
@@ -204,8 +210,8 @@ impl<'a> Trial<'a> {
             });
             match others.first() {
                 None if !same.is_empty() => Outcome::Uncovers,
-                Some(other) => Outcome::Settles(Some(other.rule)),
-                None => Outcome::Settles(self.new_harm(&changed.standing)),
+                Some(other) => Outcome::Breaks(other.rule),
+                None => self.side_effects(&changed.standing),
             }
         }
     }
@@ -215,7 +221,7 @@ impl<'a> Trial<'a> {
         let key = FindingSummary::of(finding);
         finding.fixes.iter().filter(|fix| !fix.edits.is_empty()).find_map(|fix| {
             let (outcome, figures) = self.outcome(&key, &fix.edits, false);
-            (outcome == Outcome::Settles(None)).then_some((fix, figures))
+            outcome.fits().then_some((fix, figures))
         })
     }
 
@@ -232,7 +238,8 @@ impl<'a> Trial<'a> {
     }
 
     fn usable(most: usize, finding: &Finding, outcome: &dyn Fn(&[Edit]) -> Outcome) -> Vec<Fix> {
-        let (mut working, mut advice, mut blocked) = (Vec::new(), Vec::new(), None);
+        let (mut working, mut costly, mut advice) = (Vec::new(), Vec::new(), Vec::new());
+        let mut blocked = None;
         for fix in &finding.fixes {
             if working.len() == most {
                 break;
@@ -243,7 +250,11 @@ impl<'a> Trial<'a> {
             }
             match outcome(&fix.edits) {
                 Outcome::Settles(None) => working.push(fix.clone()),
-                Outcome::Settles(Some(rule)) => {
+                Outcome::Settles(Some(price)) => {
+                    let priced = Fix { text: format!("{}; then {}", fix.text, price.text), ..fix.clone() };
+                    if price.is_excessive { costly.push(priced) } else { working.push(priced) }
+                }
+                Outcome::Breaks(rule) => {
                     let harm = if rule == &CONTRADICTED {
                         "a failure can then violate a stated guarantee"
                     } else {
@@ -267,9 +278,12 @@ impl<'a> Trial<'a> {
             }
         }
         let are_all_tried = working.len() < most;
+        // A fix that only moves the shortage comes after the advice.
         working.extend(advice);
+        working.extend(costly);
         // Giving up a requirement must not look like the only way.
         if let Some((rule, fix)) = blocked.filter(|_| are_all_tried)
+            && !working.is_empty()
             && working.iter().all(|own| own.touches == Touches::Promise)
         {
             let text = if rule == finding.rule {

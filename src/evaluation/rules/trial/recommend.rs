@@ -4,6 +4,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use foldhash::HashSet;
 
+use super::batch::distinct_edits;
 use super::variant::{Method, try_change};
 use super::{After, Outcome, Trial};
 use crate::collect::CollectVec;
@@ -32,8 +33,11 @@ impl<'a> Recommender<'a> {
     }
 
     fn after(&self, finding: &FindingSummary, edits: &[Edit]) -> Option<Arc<After>> {
-        let (runs, tried) =
-            (self.trial.runs_for(finding), || self.tried.lock().unwrap_or_else(PoisonError::into_inner));
+        self.after_runs(self.trial.runs_for(finding), edits)
+    }
+
+    fn after_runs(&self, runs: Simulates, edits: &[Edit]) -> Option<Arc<After>> {
+        let tried = || self.tried.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some((.., known)) = tried().iter().find(|(own, known, _)| *own == runs && known == edits) {
             return known.clone();
         }
@@ -55,6 +59,27 @@ impl<'a> Recommender<'a> {
         let first = |most| Trial::usable(most, finding, &outcome).into_iter().next();
         // A later repair can be better than one that breaks another promise.
         first(1).and_then(|fix| if fix.touches == Touches::Promise { first(usize::MAX) } else { Some(fix) })
+    }
+
+    /// Whether the fixes of some findings settle all of them when they are applied together, and exceed no limit.
+    pub fn hold_together(&self, fixes: &[(&Finding, &Fix)]) -> bool {
+        let keys = fixes.iter().map(|(finding, _)| FindingSummary::of(finding)).collect_vec();
+        let edits = distinct_edits(fixes.iter().flat_map(|(_, fix)| &fix.edits));
+        // A single fix has been tried with its own runs. Several need a simulation only for a finding that one has shown.
+        let simulated = keys.iter().find(|key| keys.len() == 1 || key.rule.topic.is_simulated());
+        let runs = simulated.map_or(Simulates::Never, |key| self.trial.runs_for(key));
+        let Some(after) = self.after_runs(runs, &edits) else { return false };
+        keys.iter().all(|key| self.trial.judge(key, &edits, &after).fits())
+    }
+
+    /// Whether a fix settles its finding, but takes something else beyond its limit.
+    pub fn only_moves_problem(&self, finding: &Finding, fix: &Fix) -> bool {
+        if fix.edits.is_empty() || fix.touches == Touches::Promise {
+            return false;
+        }
+        let key = FindingSummary::of(finding);
+        let outcome = self.after(&key, &fix.edits).map(|after| self.trial.judge(&key, &fix.edits, &after));
+        matches!(outcome, Some(Outcome::Settles(Some(price))) if price.is_excessive)
     }
 
     /// Whether each of some other findings is gone after the edits of a fix, or is no longer proven.

@@ -1,6 +1,14 @@
 //! Suggested fixes and their order. A fix changes the design, a stated fact or a promise. Fixes are listed in that
-//! order, smallest first, so that keeping a promise comes before weakening it.
+//! order, those that remove a cause first, so that keeping a promise comes before weakening it.
 
+mod bounds;
+mod effort;
+
+pub(crate) use bounds::MOST_GROWTH;
+pub(crate) use effort::Effort;
+
+use self::bounds::{Misfit, misfit};
+use self::effort::Remedy;
 use super::Finding;
 use crate::collect::CollectVec;
 use crate::model::brief::{Brief, Edit, Value};
@@ -36,6 +44,16 @@ impl FixWords {
         let priced =
             if self.price.is_empty() { self.action.clone() } else { phrase!("{}; {}", self.action, self.price) };
         priced + &self.verdict
+    }
+
+    /// For a load that needs so many times the present size.
+    pub fn of_gap(times: f64) -> Self {
+        let times = crate::text::number::thousands(crate::text::number::rounded(times, 2));
+        Self {
+            action: phrase!("reduce or pace this load, or change the design"),
+            price: phrase!("it would take about {times} times the present size"),
+            verdict: String::new(),
+        }
     }
 
     /// Those that belong to a fix. The released `Fix` has no room for them, and its trial can have added a verdict.
@@ -135,7 +153,10 @@ impl Touches {
 impl Fix {
     /// The description with the kind of change.
     pub fn says(&self) -> String {
-        format!("{}{}", self.text, self.touches.says())
+        match self.effort() {
+            Some(effort) if self.touches == Touches::Design => effort.added_to(&Phrase::from(&self.text)).into_string(),
+            _ => format!("{}{}", self.text, self.touches.says()),
+        }
     }
 
     /// Drops the edits that state what the brief states already. Without any edit, it would count as mere advice.
@@ -185,8 +206,8 @@ impl Fix {
     }
 }
 
-/// Drops the fixes that the product or the provider does not allow, and puts the others in order: edits, then repairs
-/// that no edit can make, then lower promises.
+/// Drops the fixes that the product or the provider does not allow, or that do not fit the brief. Puts the others in order:
+/// edits, then repairs that no edit can make, then lower promises.
 pub(super) fn order(finding: &mut Finding, system: &System<'_>) {
     let obstacle = |fix: &Fix| {
         let replaces_product =
@@ -200,7 +221,10 @@ pub(super) fn order(finding: &mut Finding, system: &System<'_>) {
         totals::in_stated_terms(system.written(), &mut fix.edits);
         consistency_levels::in_stated_levels(system.written(), &mut fix.edits);
         fix.drop_idle_edits(system.written());
-        fix.touches = fix.most_serious(system.written());
+        fix.touches = fix.touches.max(fix.most_serious(system.written()));
+        if fix.edits.iter().any(|edit| system.needs_code(edit)) {
+            fix.weight = fix.weight.max(2);
+        }
         let settings = product_settings(fix, system);
         if !settings.is_empty() {
             let mut words = finding.words_of(&finding.fixes[place]);
@@ -208,6 +232,7 @@ pub(super) fn order(finding: &mut Finding, system: &System<'_>) {
             finding.reword_fix(place, words);
         }
     }
+    drop_misfits(finding, system);
     if let Some(obstacle) = dropped
         && finding.fixes.iter().all(|fix| fix.touches == Touches::Promise)
     {
@@ -223,11 +248,35 @@ pub(super) fn order(finding: &mut Finding, system: &System<'_>) {
                 price: phrase!("it is run by its provider"),
             },
         };
-        finding.fixes.push(Fix { text: String::new(), edits: Vec::new(), weight: 3, touches: Touches::Design });
-        finding.reword_fix(finding.fixes.len() - 1, words);
+        insert_advice(finding, words);
     }
-    finding.fixes.order_by_key(|f| (f.touches == Touches::Promise, f.edits.is_empty(), f.touches, f.weight));
+    finding.fixes.order_by_key(|f| {
+        (f.touches == Touches::Promise, f.edits.is_empty(), Remedy::of(f, system), f.touches, f.weight)
+    });
 }
+
+/// Adds a repair that no edit can make, before the others of its kind.
+fn insert_advice(finding: &mut Finding, words: FixWords) {
+    finding.fixes.insert(0, Fix { text: String::new(), edits: Vec::new(), weight: 3, touches: Touches::Design });
+    finding.reword_fix(0, words);
+}
+
+/// A size far beyond the present one leaves only the gap.
+fn drop_misfits(finding: &mut Finding, system: &System<'_>) {
+    let (concern, mut gap) = (finding.rule.concern, f64::INFINITY);
+    finding.fixes.retain(|fix| {
+        let found = misfit(fix, concern, system);
+        if let Some(Misfit::TooLarge(times)) = found {
+            gap = gap.min(times);
+        }
+        found.is_none()
+    });
+    if gap.is_finite() {
+        insert_advice(finding, FixWords::of_gap(gap));
+    }
+}
+
+const SETTINGS: &str = "settings: ";
 
 /// " (settings: acks, min.insync.replicas)": the settings of the named product that a fix changes and does not name.
 fn product_settings(Fix { edits, text, .. }: &Fix, system: &System<'_>) -> String {
@@ -252,7 +301,7 @@ fn product_settings(Fix { edits, text, .. }: &Fix, system: &System<'_>) -> Strin
     };
     let names: indexmap::IndexSet<&str> =
         edits.iter().filter_map(setting).filter(|name| !text.contains(name)).collect();
-    if names.is_empty() { String::new() } else { format!(" (settings: {})", Vec::from_iter(names).join(", ")) }
+    if names.is_empty() { String::new() } else { format!(" ({SETTINGS}{})", Vec::from_iter(names).join(", ")) }
 }
 
 fn is_among(fields: &[(&str, &str)], path: &str) -> bool {
@@ -282,7 +331,7 @@ mod tests {
 
     #[test]
     fn every_field_of_the_lists_exists() {
-        for (kind, field) in PROMISES.iter().chain(FACTS) {
+        for (kind, field) in PROMISES.iter().chain(FACTS).chain(bounds::SIZES).chain(bounds::LIMITS) {
             let path = match *kind {
                 "clock" => format!("{kind}.{field}"),
                 _ => format!("{kind}.x.{}", field.replace('*', "x")),
