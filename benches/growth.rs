@@ -75,7 +75,7 @@ fn rollout() -> String {
 
 fn compare_with(baseline: &str) -> Result<(), Box<dyn Error>> {
     let cases = [
-        ("the demo", dsbench::templates::DEMO.to_owned(), 31, 100),
+        ("the demo", dsbench::templates::DEMO.to_owned(), 31, 120),
         ("900 services", tiered((900, 8)), 9, 100),
         ("40 parts in 8 phases", rollout(), 5, 10),
     ];

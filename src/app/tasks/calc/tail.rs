@@ -80,7 +80,7 @@ pub(super) static PATH: Calculator = Calculator {
         with_default("client", Span, "0ms", "Round trip of the client"),
     ],
     results: &[("sequential_ms", "ms", "calls in sequence"), ("parallel_ms", "ms", "calls in parallel, at least")],
-    numbers: &["D60"],
+    numbers: &["D60", "D62"],
     example: "--calls 5 --rtt 120ms --callee 3ms",
     run: path_of,
 };
