@@ -33,8 +33,18 @@ fn a_call_of_two_workloads_is_not_cut_to_the_deadline_of_the_quicker_one() {
         assert_eq!(values(&brief, "DDL-01", "timeout"), Vec::<Value>::new(), "{callee}");
         let all = fixes(&brief, "DDL-01");
         let propagated = all.iter().map(text).find(|own| own.starts_with("propagate the remaining time")).unwrap();
-        assert!(!propagated.contains("requests of chat fail"), "{propagated}");
+        assert!(!propagated.contains("`chat` fail"), "{propagated}");
     }
+}
+
+#[test]
+fn the_timeout_against_a_hang_keeps_only_the_attempts_that_fit() {
+    let brief = "schema = 7
+        workload.pages = { entry_service = 'web', rate_peak = '300/s', deadline = '1.5s' }
+        service = { web.replicas = 6, tax.external = true }
+        limit.web = { service = 'web', kind = 'threads', scope = 'instance', limit = 40 }
+        call.tax = { from = 'web', to = 'tax', per_request = 0.1, timeout = '30s', attempts = 3 }";
+    assert_eq!(values(brief, "OVL-25", "attempts"), [2]);
 }
 
 #[test]
@@ -84,7 +94,7 @@ fn instances_come_before_a_higher_limit_and_a_large_gap_gets_no_size() {
 #[test]
 fn a_fix_prints_what_it_costs_a_check_and_is_not_offered_if_it_breaks_one() {
     let with_budget = |most: u32| workers(480, &format!("check.licences.test = 'web.instances <= {most}'"));
-    let priced = "run 8 instances of web; then the check licences is at 80% of its limit (now 40%)";
+    let priced = "run 8 instances of web; then the check `licences` is at 80% of its limit (now 40%)";
     assert_eq!(text(&fixes(&with_budget(10), "OVL-09")[0]), priced);
     assert_eq!(values(&with_budget(6), "OVL-09", "replicas"), Vec::<Value>::new());
 }

@@ -65,7 +65,7 @@ fn may_shorten(w: &System<'_>, c: &CallView<'_>, from: f64, to: f64) -> bool {
 
 /// The attempts of `timeout` ms that fit, at least one; None if all of them do, or if the attempts or the limit are
 /// defaults.
-pub(super) fn fewer_attempts(w: &System<'_>, c: &CallView<'_>, timeout: f64) -> Option<u32> {
+pub(in crate::evaluation::rules) fn fewer_attempts(w: &System<'_>, c: &CallView<'_>, timeout: f64) -> Option<u32> {
     let mut t = Provenance::new();
     let (wait, (left, _)) = (wait_of(c, &mut Provenance::new())?, hard_limit(w, c, &mut t)?);
     let stated = c.attempts().stated() && !t.any_assumed();

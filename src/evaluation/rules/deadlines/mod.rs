@@ -12,6 +12,8 @@ mod short_timeout;
 mod timestamps;
 mod without_timeout;
 
+pub(super) use fit::fewer_attempts;
+
 use super::Rule;
 use crate::evaluation::rules::prelude::*;
 

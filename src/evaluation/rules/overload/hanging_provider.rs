@@ -1,8 +1,8 @@
 //! OVL-25: calls to a dependency that hangs take all threads of a service, also from requests that do not need it.
 
 use crate::evaluation::numbers::served::{Limit, Model, Slowdown, World, healthy, served};
-use crate::evaluation::rules::deadlines::WHOLE_CALL;
 use crate::evaluation::rules::deadlines::allotment::by_threads;
+use crate::evaluation::rules::deadlines::{WHOLE_CALL, fewer_attempts};
 use crate::evaluation::rules::prelude::*;
 
 rule!(
@@ -64,12 +64,19 @@ fn report(rule: &'static Rule, w: &System<'_>, c: &CallView<'_>, limit: &Limit, 
         let mut finding =
             finding.says(text).fields(["timeout"]).because(harm.field).condition("calls wait for a free connection");
         if let Some(shorter) = by_threads(w, c).filter(|shorter| shorter.get() < timeout.get()) {
-            let held = limit.held_by_stall(shorter.get() * f64::from(c.attempts_made())).ceil();
+            let (mut words, mut attempts) = (format!("lower the timeout to {shorter}"), c.attempts_made());
+            let mut edits = vec![set(&c.at, "timeout", shorter.to_string())];
+            if let Some(fewer) = fewer_attempts(w, c, shorter.get()) {
+                words = format!("make {}, and {words}", crate::text::count(fewer, "attempt"));
+                edits.push(set(&c.at, "attempts", i64::from(fewer)));
+                attempts = fewer;
+            }
+            let held = limit.held_by_stall(shorter.get() * f64::from(attempts)).ceil();
             let risk = if c.is_optional() { "" } else { ", but one that timed out may still succeed" };
             // A timeout that still lets the calls take every thread is no fix.
             if limit.supply().is_some_and(|threads| held < threads) {
                 finding = finding
-                    .set(0, format!("lower the timeout to {shorter}"), "timeout", shorter.to_string())
+                    .fix(0, words, edits)
                     .at_price(format!("the calls then hold {held} threads{risk}; {WHOLE_CALL}"));
             }
         }

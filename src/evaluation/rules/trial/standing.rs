@@ -55,7 +55,7 @@ impl Use {
 
     fn in_words(&self, before: Option<f64>) -> String {
         let (name, share) = (
-            self.at.name(),
+            format!("`{}`", self.at.name()),
             if self.share.is_finite() { whole_percent(self.share) } else { "far more than 100%".to_owned() },
         );
         let now = before.map_or_else(String::new, |before| format!(" (now {})", whole_percent(before)));
@@ -72,7 +72,7 @@ impl Use {
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Price {
     pub text: String,
-    /// Whether one of them goes beyond its limit, or fails requests.
+    /// Whether one of them is then beyond its limit, or fails requests.
     pub is_excessive: bool,
 }
 
@@ -123,9 +123,7 @@ impl Standing {
                 worse.push((own, old));
             }
         }
-        let is_excessive = |(own, old): &(&Use, Option<f64>)| {
-            own.measure == Measure::Failing || exceeds(own.share, 1.0) && !exceeds(old.unwrap_or(0.0), 1.0)
-        };
+        let is_excessive = |(own, _): &(&Use, Option<f64>)| own.measure == Measure::Failing || exceeds(own.share, 1.0);
         worse.order_by(|a, b| is_excessive(b).cmp(&is_excessive(a)).then(b.0.share.total_cmp(&a.0.share)));
         let is_excessive = is_excessive(worse.first()?);
         let mut clauses = worse.iter().take(NAMED).map(|(own, old)| own.in_words(*old)).collect_vec();
