@@ -12,6 +12,8 @@ const BIN_SHIFT: u32 = 49;
 /// Times below this share of the median share one bin, and so do those above this multiple.
 const SHORTEST: f64 = 1.0 / 32.0;
 const LONGEST: f64 = 65_536.0;
+/// Neighbours that differ by more than this factor are different kinds of requests, with no times between them.
+const CLOSE: f64 = 1.2;
 /// Rounding errors of shares stay below this.
 const TOLERANCE: f64 = 1e-12;
 
@@ -107,6 +109,22 @@ impl Distribution {
             }
         }
         self.0[0].ms
+    }
+
+    /// The percentile of the smooth distribution that close points stand for. It has none of the error of their spacing.
+    pub fn estimate(&self, level: f64) -> f64 {
+        let mut above = 0.0;
+        for pair in self.0.windows(2).rev() {
+            let (shorter, longer) = (pair[0], pair[1]);
+            // Each point is at the middle of its share, and between two of them the share of longer times decays evenly.
+            let (fewer, more) = (above + longer.share / 2.0, above + longer.share + shorter.share / 2.0);
+            if (fewer..=more).contains(&(1.0 - level)) && longer.ms <= CLOSE * shorter.ms && longer.ms.is_finite() {
+                let part = (more / (1.0 - level)).ln() / (more / fewer).ln();
+                return shorter.ms + (longer.ms - shorter.ms) * part;
+            }
+            above += longer.share;
+        }
+        self.percentile(level)
     }
 
     /// The percentile at 50%.
@@ -320,6 +338,15 @@ mod tests {
         let one = Distribution::lognormal(10.0, 90.0, None);
         close(one.repeated(1000).mean(), 1000.0 * one.mean(), 1e-6);
         assert_eq!(Distribution::constant(65.0).repeated(4), Distribution::constant(260.0));
+    }
+
+    #[test]
+    fn an_estimate_lies_between_close_points_and_never_in_a_gap() {
+        // Sampled with 2 million draws.
+        close(Distribution::lognormal(90.0, 150.0, None).repeated(6).estimate(0.5), 550.9, 0.01);
+        close(Distribution::lognormal(90.0, 150.0, None).slowest_of(6.0).estimate(0.5), 117.9, 0.01);
+        assert_eq!(rarely_slow().estimate(0.9), 200.0);
+        assert_eq!(Distribution::constant(7.0).estimate(0.5), 7.0);
     }
 
     #[test]
