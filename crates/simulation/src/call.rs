@@ -99,17 +99,52 @@ fn waiter(jobs: &Slab<Job>, attempt: Handle) -> Option<u32> {
 }
 
 impl Engine<'_> {
-    /// Starts the calls of a job. Returns its outcome if it does not have to wait for one of them.
+    /// Starts the next calls of a job, and answers it if it has none to wait for.
     #[inline(never)]
-    pub(super) fn make_calls(&mut self, handle: Handle, calls: &[usize]) -> Option<Outcome> {
+    pub(super) fn call_next(&mut self, handle: Handle) {
         let job = self.jobs[handle.slot];
-        let (model, mut awaited, mut is_refused) = (self.model, 0, false);
+        let station = &self.stations[self.replicas[job.replica as usize].station];
+        let (calls, has_turns) = (&station.model.calls, station.has_turns);
         if job.cancellable {
             self.children.of(handle.slot).clear();
         }
+        if has_turns && self.take_turn(handle, &job, calls) {
+            return;
+        }
+        if let Some(outcome) = self.make_other_calls(handle, &job, calls) {
+            self.answer(handle, outcome);
+        }
+    }
+
+    /// Starts the first call in turn that a job has not made. Returns whether there is one.
+    fn take_turn(&mut self, handle: Handle, job: &Job, calls: &[usize]) -> bool {
+        let mut before = 0_u32;
         for &index in calls {
-            let (call, used) = (&model.calls[index], model.workloads[job.workload as usize].uses[index]);
-            let count = if call.has_outbox { 0 } else { self.times_made(index, &job) };
+            if !self.model.calls[index].in_turn {
+                continue;
+            }
+            let count = u32::try_from(self.times_made(index, job)).unwrap_or(u32::MAX);
+            for made in job.turns.saturating_sub(before)..count {
+                if self.start_call(index, handle, job, mix(mix(job.traits, index as u32), made)) {
+                    let own = &mut self.jobs[handle.slot];
+                    own.open_calls = 1;
+                    own.turns = before.saturating_add(made + 1);
+                    return true;
+                }
+            }
+            before = before.saturating_add(count);
+        }
+        self.jobs[handle.slot].turns = 0;
+        false
+    }
+
+    /// Starts the calls that run at the same time. Returns the outcome of the job if it waits for none of them.
+    #[inline(always)]
+    fn make_other_calls(&mut self, handle: Handle, job: &Job, calls: &[usize]) -> Option<Outcome> {
+        let (mut awaited, mut is_refused) = (0, false);
+        for &index in calls {
+            let call = &self.model.calls[index];
+            let count = if call.has_outbox || call.in_turn { 0 } else { self.times_made(index, job) };
             let mut traits = mix(job.traits, index as u32);
             for made in 0..count {
                 if made > 0 && self.is_full() {
@@ -119,24 +154,32 @@ impl Engine<'_> {
                 if call.dependency == Dependency::Message {
                     // The request fails with its message, after the calls that it has made.
                     is_refused |= !self.publish(index, job.workload, traits);
-                    continue;
-                }
-                let cache = call.cache.filter(|_| fraction(mix(traits, 1)) < used.cacheable);
-                let key = cache.map(|cache| (cache, among(mix(traits, 2), model.caches[cache].keys)));
-                if key.is_some_and(|(cache, key)| self.caches[cache].holds(key, self.now)) {
-                    self.calls[index].counts.hits += 1;
-                    continue;
-                }
-                let is_awaited = call.dependency != Dependency::Async;
-                let open = self.open(index, &job, if is_awaited { handle } else { Handle::NONE }, traits, key);
-                awaited += u32::from(is_awaited);
-                if is_awaited && job.cancellable {
-                    self.children.of(handle.slot).push(open);
+                } else {
+                    awaited += u32::from(self.start_call(index, handle, job, traits));
                 }
             }
         }
         self.jobs[handle.slot].open_calls = awaited;
         if is_refused { Some(Err(Failure::Unavailable)) } else { (awaited == 0).then_some(Ok(())) }
+    }
+
+    /// Makes one call, unless its cache has the answer. Returns whether the job waits for it.
+    #[inline(always)]
+    fn start_call(&mut self, index: usize, handle: Handle, job: &Job, traits: u32) -> bool {
+        let model = self.model;
+        let (call, used) = (&model.calls[index], model.workloads[job.workload as usize].uses[index]);
+        let cache = call.cache.filter(|_| fraction(mix(traits, 1)) < used.cacheable);
+        let key = cache.map(|cache| (cache, among(mix(traits, 2), model.caches[cache].keys)));
+        if key.is_some_and(|(cache, key)| self.caches[cache].holds(key, self.now)) {
+            self.calls[index].counts.hits += 1;
+            return false;
+        }
+        let is_awaited = call.dependency != Dependency::Async;
+        let open = self.open(index, job, if is_awaited { handle } else { Handle::NONE }, traits, key);
+        if is_awaited && job.cancellable {
+            self.children.of(handle.slot).push(open);
+        }
+        is_awaited
     }
 
     #[inline(always)]
@@ -417,6 +460,7 @@ impl Engine<'_> {
         job.open_calls -= 1;
         let outcome = match job.open_calls {
             _ if !succeeded && call.dependency == Dependency::Hard => Err(Failure::Unavailable),
+            0 if job.turns > 0 => return self.steps.push_back((Step::NextCall, open.parent)),
             0 => Ok(()),
             _ => return,
         };

@@ -29,7 +29,7 @@ pub use log::{Counts, Log, StationLog, Tally};
 use model::{Effect, Failure, Model, NEVER, Plan, SECOND, Time};
 use random::{Random, Shape};
 use slab::{Handle, Lists, Slab};
-use station::{Caller, Job, Replica, StationState};
+use station::{Caller, Job, Replica, State, StationState};
 
 /// The last seconds of a run, which decide whether it has recovered.
 pub const LAST_SECONDS: usize = 20;
@@ -54,6 +54,8 @@ type Outcome = Result<(), Failure>;
 #[derive(Clone, Copy)]
 enum Step {
     Worked,
+    /// A call in turn has ended.
+    NextCall,
     Answer(Outcome),
     Cancel,
     End(bool),
@@ -152,7 +154,8 @@ impl<'a> Engine<'a> {
         let mut random = Random::new(seed);
         let (mut stations, mut replicas) = (Vec::new(), Vec::new());
         for (i, station) in model.stations.iter().enumerate() {
-            stations.push(StationState::new(station, replicas.len() as u32));
+            let has_turns = station.calls.iter().any(|call| model.calls[*call].in_turn);
+            stations.push(StationState::new(station, replicas.len() as u32, has_turns));
             replicas.extend((0..station.most_replicas()).map(|number| Replica::new(i, station, number)));
         }
         let mut agenda = Agenda::new();
@@ -222,6 +225,8 @@ impl<'a> Engine<'a> {
             Step::End(_) => {}
             _ if !self.jobs.holds(subject) => {}
             Step::Worked => self.worked(subject),
+            Step::NextCall if self.jobs[subject.slot].state == State::Calling => self.call_next(subject),
+            Step::NextCall => {}
             Step::Answer(outcome) => self.answer(subject, outcome),
             Step::Cancel => self.cancel(subject),
         }

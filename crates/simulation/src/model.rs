@@ -68,6 +68,8 @@ pub struct Station {
     pub servers: u32,
     /// Mean service time; 0 for a station that takes no time.
     pub service_time: Time,
+    /// The share of that time which varies; the rest is constant.
+    pub spread: f64,
     /// Requests that may wait at each replica.
     pub bound: u32,
     /// Waiting requests of a replica from which new ones are shed.
@@ -90,7 +92,7 @@ pub struct Station {
     pub blocked: Time,
     pub instances: Option<Instances>,
     pub consumer_scaling: Option<ConsumerScaling>,
-    /// The calls that follow its own work, all at once.
+    /// The calls that follow its own work: first those in turn, then all others at once.
     pub calls: Vec<usize>,
 }
 
@@ -100,6 +102,7 @@ impl Default for Station {
             replicas: 1,
             servers: UNLIMITED,
             service_time: 0,
+            spread: 1.0,
             bound: UNLIMITED,
             shed_from: UNLIMITED,
             discipline: Discipline::Fifo,
@@ -285,6 +288,8 @@ pub struct Call {
     pub has_outbox: bool,
     /// Calls of one station with the same selector are made by the same requests.
     pub selector: u32,
+    /// Whether its caller waits for it before it makes another call.
+    pub in_turn: bool,
     pub cache: Option<usize>,
     /// Its service time at the callee, relative to the mean of that station.
     pub work: f64,
@@ -319,6 +324,7 @@ impl Call {
             dependency: Dependency::Hard,
             has_outbox: false,
             selector: 0,
+            in_turn: false,
             cache: None,
             work: 1.0,
             timeout: NEVER,

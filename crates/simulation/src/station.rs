@@ -56,6 +56,8 @@ pub(super) struct Job {
     /// Random bits that decide which calls it makes; every attempt of a call has the same.
     pub traits: u32,
     pub open_calls: u32,
+    /// The calls that it has made in turn, while further calls follow the open one; else 0.
+    pub turns: u32,
     /// Of an attempt: the epoch of its breaker. Of a message: its failed deliveries. Of a request: its failed attempts.
     pub mark: u32,
     /// Its service time, relative to the mean of its station.
@@ -84,6 +86,7 @@ impl Job {
             workload,
             traits,
             open_calls: 0,
+            turns: 0,
             mark: 0,
             state,
             gated,
@@ -105,6 +108,7 @@ pub(super) struct Replica {
     /// Its servers and their mean service time, under the present condition.
     pub servers: u32,
     pub service_time: f64,
+    spread: f64,
     /// Whether an attempt may fail or be lost before it is admitted.
     pub is_harmed: bool,
     /// The work of rejecting requests, which the next jobs do with their own.
@@ -126,6 +130,7 @@ impl Replica {
             free_threads: model.threads.map_or(UNLIMITED, |threads| threads.each),
             servers: 0,
             service_time: 0.0,
+            spread: model.spread,
             is_harmed: false,
             debt: 0.0,
             health: Health::new(number < model.replicas),
@@ -156,6 +161,8 @@ pub(super) struct StationState<'a> {
     /// The waiting requests of a replica from which a new one is rejected or crashes it.
     room: u32,
     turn: u32,
+    /// Whether it makes any call in turn.
+    pub has_turns: bool,
     meters: Vec<Meter>,
     pub waiting: u32,
     pub counts: Counts,
@@ -165,7 +172,7 @@ pub(super) struct StationState<'a> {
 }
 
 impl<'a> StationState<'a> {
-    pub fn new(model: &'a Station, first: u32) -> Self {
+    pub fn new(model: &'a Station, first: u32, has_turns: bool) -> Self {
         Self {
             model,
             first,
@@ -179,6 +186,7 @@ impl<'a> StationState<'a> {
                 .min(model.shed_from)
                 .min(model.instances.as_ref().map_or(UNLIMITED, |all| all.crashes_at)),
             turn: 0,
+            has_turns,
             meters: policies::meters(&model.gates),
             waiting: 0,
             counts: Counts::default(),
@@ -389,7 +397,8 @@ impl Engine<'_> {
             _ => mean *= f64::from(job.work),
         }
         replica.busy += 1;
-        let mut work = mean * self.random.draw(&self.shapes[job.workload as usize]);
+        let varying = self.random.draw(&self.shapes[job.workload as usize]);
+        let mut work = mean * (1.0 - replica.spread + replica.spread * varying);
         if replica.debt > 0.0 {
             // One server that took it all would leave the others at full speed.
             let share = replica.debt.min(MOST_DEBT_OF_A_JOB * mean);
@@ -434,10 +443,7 @@ impl Engine<'_> {
             return self.answer(handle, Err(Failure::Unavailable));
         }
         job.state = State::Calling;
-        let calls = &s.model.calls;
-        if let Some(outcome) = if calls.is_empty() { Some(Ok(())) } else { self.make_calls(handle, calls) } {
-            self.answer(handle, outcome);
-        }
+        if s.model.calls.is_empty() { self.answer(handle, Ok(())) } else { self.call_next(handle) }
     }
 
     /// Answers in a later step of the same moment, so that no chain of failures and retries grows the stack.

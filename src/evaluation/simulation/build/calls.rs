@@ -2,7 +2,7 @@
 
 use dsbench_simulation::model::{
     Backoff, Breaker, Budget, Call, Deadline, Dependency, Ejection, Failure, Gate, Guards, Hedge, Jitter, Limit, NEVER,
-    Pool, RoundTrip, Time, UNLIMITED, time,
+    Pool, RoundTrip, Station, Time, UNLIMITED, time,
 };
 use foldhash::HashMap;
 
@@ -129,9 +129,12 @@ fn guards_of(c: &CallView<'_>, hosts: u32) -> Guards {
     }
 }
 
-/// A delay given as a percentile is that of the callee's service time, which is exponential. Without a delay it is p95.
-fn hedge_of(c: &CallView<'_>, service_time: Time) -> Option<Hedge> {
-    let percentile = |p: f64| (service_time as f64 * -(1.0 - p / 100.0).max(1e-9).ln()) as Time;
+/// A delay given as a percentile is that of the callee's service time. Without a delay it is p95.
+fn hedge_of(c: &CallView<'_>, callee: &Station) -> Option<Hedge> {
+    let percentile = |p: f64| {
+        let exponential = -(1.0 - p / 100.0).max(1e-9).ln();
+        (callee.service_time as f64 * (1.0 - callee.spread + callee.spread * exponential)) as Time
+    };
     let after = match &c.stated().hedge().as_ref()?.after {
         Some(Or::A(delay)) => time(delay.get()),
         Some(Or::B(p)) => percentile(p.0),
@@ -188,6 +191,7 @@ impl Design {
                 Some(CallClientAvailDependency::Soft) => Dependency::Soft,
                 _ => Dependency::Hard,
             },
+            in_turn: c.is_awaited() && c.is_in_turn(),
             work: relative_work(c),
             timeout,
             network: network_of(c, timeout),
@@ -206,7 +210,7 @@ impl Design {
                 propagates: c.deadline_propagate().value == Some(true),
             },
             cancels: cancels.value == Some(true) && !cancels.origin.assumed(),
-            hedge: hedge_of(c, station.service_time),
+            hedge: hedge_of(c, station),
             clients: count(&c.clients()),
             guards: guards_of(c, station.replicas),
             shared_pool: shared_pool(c),

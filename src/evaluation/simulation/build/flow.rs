@@ -142,13 +142,19 @@ impl Flow {
     pub fn waits(&self, model: &Model) -> Vec<f64> {
         let mut waits = vec![0.0_f64; model.stations.len()];
         for from in callers_first(model).into_iter().rev().filter(|from| self.normal[*from] > 0.0) {
+            let (mut in_turn, mut slowest) = (0.0, 0.0_f64);
             for (index, call) in model.stations[from].calls.iter().map(|i| (*i, &model.calls[*i])) {
                 let callee = &model.stations[call.to];
                 let trip = call.network.iter().map(|route| route.median).max().unwrap_or(0);
                 let time = trip as f64 + callee.service_time as f64 * call.work + waits[call.to];
-                let share = if is_awaited(call) { (self.sent[index] / self.normal[from]).min(1.0) } else { 0.0 };
-                waits[from] = waits[from].max(share * time.min(call.timeout as f64));
+                let (made, time) = (self.sent[index] / self.normal[from], time.min(call.timeout as f64));
+                if call.in_turn {
+                    in_turn += made * time;
+                } else if is_awaited(call) {
+                    slowest = slowest.max(made.min(1.0) * time);
+                }
             }
+            waits[from] = in_turn + slowest;
         }
         waits
     }

@@ -66,21 +66,35 @@ pub(super) fn awaited_threads(l: &LimitView<'_>) -> Option<u32> {
     Some(small(if *own.scope() == Some(LimitScope::Fleet) { count.div_ceil(instances.max(1)) } else { count }))
 }
 
-/// The mean of exponential times with some percentiles. Their p99 is 4.6 times the mean, and must not exceed the stated one.
-fn exponential_mean(latency: Percentiles) -> Option<f64> {
-    let p50 = latency.p50?;
-    Some(latency.p99.map_or(p50, |p99| p50.min(p99 / 4.6)))
-}
-
-/// The mean service time: stated, else from the latency of a service that calls no other.
+/// The mean service time: stated, else the median latency of a service that calls no other, as in the tables.
 fn own_ms(s: &ServiceView<'_>) -> Option<f64> {
     let is_last = s.system().calls_from(s.id).next().is_none();
-    s.busy_time().map(|time| time.ms).or_else(|| if is_last { exponential_mean(s.latency()) } else { None })
+    s.busy_time().map(|time| time.ms).or_else(|| if is_last { s.latency().p50 } else { None })
 }
 
 /// The mean service time of a call to a service that calls no other.
 fn call_ms(c: &CallView<'_>, callee: &ServiceView<'_>) -> Option<f64> {
-    if c.own_median().is_some() { exponential_mean(c.latency()) } else { own_ms(callee) }
+    if c.own_median().is_some() { c.latency().p50 } else { own_ms(callee) }
+}
+
+/// The share of a time that can be exponential without exceeding its stated p99.
+fn spread_of(latency: Percentiles) -> f64 {
+    let Some((p50, p99)) = latency.p50.zip(latency.p99) else { return 1.0 };
+    // The p99 of an exponential time is ln(100) times its mean.
+    ((p99 / p50 - 1.0) / (100_f64.ln() - 1.0)).clamp(0.0, 1.0)
+}
+
+/// The same for a service whose time comes from latencies: its own, or those of the calls to it.
+fn spread(s: &ServiceView<'_>) -> f64 {
+    let w = s.system();
+    if w.calls_from(s.id).next().is_some() {
+        return 1.0;
+    }
+    let mut least = if s.busy_time().is_none() { spread_of(s.latency()) } else { 1.0 };
+    for c in w.calls_to(s.id).filter(CallView::has_own_latency) {
+        least = least.min(spread_of(c.latency()));
+    }
+    least
 }
 
 /// The same for all calls to it, by their loads, where some state their own latency.
@@ -164,6 +178,7 @@ fn of_service(s: &ServiceView<'_>, assumed: Option<Size>) -> (Station, StationPa
     let reaching = w.workloads().zip(&w.graph.reach).filter(|(_, reach)| reach.services[w.graph.index[s.id]]);
     let mut station = Station {
         replicas,
+        spread: spread(s),
         balancing,
         hot: if balancing == Balancing::Hash { hot_share(w, reaching.map(|(x, reach)| (x, reach.rate))) } else { 0.0 },
         gates: w.limiters_on(s.id).filter_map(|l| gate_of(&l)).chain(resources).collect_vec(),

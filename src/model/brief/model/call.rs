@@ -149,7 +149,7 @@ record! {
         /// Items that one call carries; so many requests of the caller share it.
         batch: u64 = O since 6 range (1.0, f64::INFINITY) unstated "1" effect Simulated served Read;
         /// Whether it runs at the same time as the other parallel calls of its caller; otherwise the caller waits for each in turn.
-        parallel: bool = O since 4 unstated "both orders are calculated" served Read;
+        parallel: bool = O since 4 unstated "both orders are calculated" effect Simulated served Read;
         /// Latency of this call, where it differs from that of the other calls to its callee.
         latency: Latency = O since 7 unstated "that of its callee" effect Simulated served Read;
         /// Whether the caller fails without a response.
