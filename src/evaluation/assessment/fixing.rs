@@ -7,6 +7,7 @@ use crate::evaluation::rules::{Finding, FindingSummaries, FindingSummary};
 use crate::model::brief::{Brief, Date, Edit};
 
 pub use crate::evaluation::rules::batch::{Made, Which};
+use crate::model::system::System;
 
 impl Analysis for Assessment {
     fn analyse(brief: Brief, today: Option<Date>) -> Self {
@@ -15,6 +16,10 @@ impl Analysis for Assessment {
 
     fn brief(&self) -> &Brief {
         Assessment::brief(self)
+    }
+
+    fn system(&self) -> System<'_> {
+        Assessment::system(self)
     }
 
     fn summaries(&self) -> &FindingSummaries {

@@ -2,11 +2,12 @@
 
 use std::collections::{HashMap, HashSet, VecDeque};
 
+use super::standing::Standing;
 use super::{new_errors, remains};
 use crate::collect::CollectVec;
 use crate::evaluation::rules::{Finding, FindingSummaries, FindingSummary, Fix, Listed, Rule, Touches, UNSTATED};
 use crate::model::brief::{Brief, Date, Edit, misfits, with_edits};
-use crate::model::system::FieldRef;
+use crate::model::system::{FieldRef, System};
 
 /// The heaviest fix applied by default: a number, a flag or configuration. Heavier fixes, and those that change a fact
 /// or weaken a requirement, need `--rule`.
@@ -22,6 +23,7 @@ type Planned = (FindingSummary, Fix);
 pub(crate) trait Analysis {
     fn analyse(brief: Brief, today: Option<Date>) -> Self;
     fn brief(&self) -> &Brief;
+    fn system(&self) -> System<'_>;
     fn summaries(&self) -> &FindingSummaries;
     fn findings(&self, summaries: &[&FindingSummary]) -> Vec<Finding>;
 }
@@ -64,21 +66,44 @@ impl<'a> Which<'a> {
 /// Applies every selected fix that works. `current` ends as the analysis of the fixed brief.
 pub(crate) fn apply_all(current: &mut impl Analysis, which: Which<'_>, today: Option<Date>) -> Vec<Made> {
     let (mut made, mut tried) = (Vec::new(), HashSet::new());
+    let mut costly = Vec::new();
     while let Some(batch) = next_batch(current, which, &tried) {
         tried.extend(batch.iter().map(|(key, fix)| attempt_key(key, fix, which)));
         let known = made.len();
-        apply_batch(current, &mut made, batch, today);
+        costly.extend(apply_batch(current, &mut made, batch, today, Excess::Refused));
         // A settled finding can stay as advice, and must not get its other fixes too.
         tried.extend(made[known..].iter().flat_map(|together| &together.fixes).map(|(key, ..)| key.clone()));
+    }
+    // A fix that takes something else beyond its limit is the last resort, and only for a rule that was asked for.
+    if which.rule().is_some() {
+        for (key, fix) in costly {
+            let grade = current.summaries().grades().get(&key.id()).copied();
+            if grade.is_some_and(|grade| remains(key.grade(), grade)) {
+                apply_batch(current, &mut made, vec![(key, fix)], today, Excess::Named);
+            }
+        }
     }
     made
 }
 
-/// Applies the fixes of a batch, or the subset that works.
-fn apply_batch<A: Analysis>(current: &mut A, made: &mut Vec<Made>, batch: Vec<Planned>, today: Option<Date>) {
-    let mut waiting = VecDeque::from([batch]);
+/// The treatment of fixes that take another goal, check or limit too far.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Excess {
+    Refused,
+    Named,
+}
+
+/// Applies the fixes of a batch, or the subset that works. Returns those that were refused only for their price.
+fn apply_batch<A: Analysis>(
+    current: &mut A,
+    made: &mut Vec<Made>,
+    batch: Vec<Planned>,
+    today: Option<Date>,
+    excess: Excess,
+) -> Vec<Planned> {
+    let (mut waiting, mut costly) = (VecDeque::from([batch]), Vec::new());
     for _ in 0..MAX_CHECKS {
-        let Some(mut batch) = waiting.pop_front() else { return };
+        let Some(mut batch) = waiting.pop_front() else { break };
         let edits = distinct_edits(batch.iter().flat_map(|(_, fix)| &fix.edits));
         let valid = with_edits(current.brief(), &edits).ok().filter(|brief| misfits(brief, &edits).is_empty());
         let after = valid.map(|brief| A::analyse(brief, today));
@@ -94,12 +119,28 @@ fn apply_batch<A: Analysis>(current: &mut A, made: &mut Vec<Made>, batch: Vec<Pl
         batch.retain(|(key, _)| grades.get(&key.id()).is_none_or(|grade| !remains(key.grade(), *grade)));
         if batch.len() < all {
             waiting.extend((!batch.is_empty()).then_some(batch));
-        } else {
-            let fixes = batch.into_iter().map(|(key, fix)| (key.text(), fix.says(), fix.edits)).collect_vec();
-            made.push(Made { fixes });
-            *current = after;
+            continue;
         }
+        let price = Standing::of(&after.system()).price_since(&Standing::of(&current.system()));
+        let price = price.filter(|price| price.is_excessive);
+        if price.is_some() && excess == Excess::Refused {
+            if all == 1 {
+                costly.extend(batch);
+            } else {
+                let rest = batch.split_off(all / 2);
+                waiting.extend([batch, rest]);
+            }
+            continue;
+        }
+        let mut fixes = Vec::new();
+        for (key, fix) in batch {
+            let fix = if let Some(price) = &price { price.added_to(&fix) } else { fix };
+            fixes.push((key.text(), fix.says(), fix.edits));
+        }
+        made.push(Made { fixes });
+        *current = after;
     }
+    costly
 }
 
 /// Drops repeated edits, which fixes of one batch can share.

@@ -251,7 +251,7 @@ impl<'a> Trial<'a> {
             match outcome(&fix.edits) {
                 Outcome::Settles(None) => working.push(fix.clone()),
                 Outcome::Settles(Some(price)) => {
-                    let priced = Fix { text: format!("{}; then {}", fix.text, price.text), ..fix.clone() };
+                    let priced = price.added_to(fix);
                     if price.is_excessive { costly.push(priced) } else { working.push(priced) }
                 }
                 Outcome::Breaks(rule) => {

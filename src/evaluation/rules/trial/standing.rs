@@ -8,7 +8,7 @@ use crate::evaluation::numbers::checks::worksheet;
 use crate::evaluation::numbers::latency::objective::floors;
 use crate::evaluation::numbers::served::{Limit, World, healthy, tolerance::tolerance};
 use crate::evaluation::numbers::sizing::{Relief, Subject, sizing};
-use crate::evaluation::rules::{Rule, STOPPED, UNSERVED};
+use crate::evaluation::rules::{Fix, Rule, STOPPED, UNSERVED};
 use crate::model::system::load::exceeds;
 use crate::model::system::{FieldRef, System};
 use crate::order::Order;
@@ -74,6 +74,12 @@ pub(super) struct Price {
     pub text: String,
     /// Whether one of them is then beyond its limit, or fails requests.
     pub is_excessive: bool,
+}
+
+impl Price {
+    pub fn added_to(&self, fix: &Fix) -> Fix {
+        Fix { text: format!("{}; then {}", fix.text, self.text), ..fix.clone() }
+    }
 }
 
 #[derive(Debug)]
