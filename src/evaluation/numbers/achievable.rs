@@ -5,7 +5,6 @@ use super::fact::FieldRef;
 use super::facts::{QueueView, SloView, WorkloadView};
 use super::figure::{Amount, Figure, show_availability, show_ms, show_short};
 use super::latency::objective::{as_percentile, floors, tail};
-use super::latency::reading::PLAUSIBLE;
 use super::needs::dependencies;
 use super::provenance::Provenance;
 use super::resolved::System;
@@ -16,6 +15,7 @@ use crate::model::brief::{Id, Or, Sli, Span};
 use crate::model::system::Known;
 use crate::model::system::facts::ServiceView;
 use crate::model::system::load::exceeds;
+use crate::model::system::timing::PLAUSIBLE;
 use crate::text::{Phrase, phrase};
 
 /// The verdict on an objective.
@@ -262,7 +262,8 @@ fn latency(w: &System<'_>, s: &SloView<'_>, x: &WorkloadView<'_>, objective: f64
     }
     if exceeds(floors.proven.ms, threshold) {
         t.extend(&floors.proven.inputs.stated);
-        return (Verdict::NotAchievable, at_least(floors.proven.ms), floors.proven.cause(w));
+        let slow = floors.proven.beyond(threshold);
+        return (Verdict::NotAchievable, at_least(slow.ms), slow.cause(w));
     }
     let least = if floors.are_known() { at_least(floors.least.ms) } else { None };
     let Some(most) = tail(s, PLAUSIBLE).filter(|_| objective <= 0.999) else {
@@ -295,7 +296,7 @@ fn latency(w: &System<'_>, s: &SloView<'_>, x: &WorkloadView<'_>, objective: f64
             phrase!("the {name} of {} with the round trip from {region}", entry.id)
         }
         (true, _) => phrase!("the {name} of {}", entry.id),
-        (false, _) => phrase!("the sum of the {name} latencies along the path"),
+        (false, _) => phrase!("an upper bound on the {name}, from the tails along the path"),
     };
     (Verdict::Achievable, Some(Given::exactly(show_ms(ms))), cause)
 }

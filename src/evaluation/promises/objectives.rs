@@ -174,7 +174,11 @@ fn calculated(
     let cause = judged.cause_in_words();
     let Achievable { slo, gives, verdict, mut trace, .. } = judged;
     let value = gives.map(|given| given.words(false));
-    let text = value.as_ref().map_or_else(|| cause.clone(), |value| phrase!("{value}: {cause}"));
+    let text = match &value {
+        None => cause.clone(),
+        Some(value) if sli == Some(Sli::Latency) => phrase!("{value} ({cause})"),
+        Some(value) => phrase!("{value}: {cause}"),
+    };
     let is_availability = matches!(sli, Some(Sli::Availability) | None);
     if is_availability && x.stated().entry_service().is_none() {
         return Evidence::needs(x.at.field("entry_service"));

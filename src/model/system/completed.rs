@@ -21,7 +21,21 @@ impl CallView<'_> {
     /// Whether its time adds to that of the other calls of its caller. Calls overlap unless the brief says otherwise, so
     /// that times are lower bounds.
     pub(crate) fn is_in_turn(&self) -> bool {
-        self.raw.parallel == Some(false)
+        self.stated_in_turn() == Some(true)
+    }
+
+    /// The same as far as the call or the steps of a flow say so.
+    pub(crate) fn stated_in_turn(&self) -> Option<bool> {
+        match self.raw.parallel {
+            Some(parallel) => Some(!parallel),
+            None if self.system().is_called_in_turn(self.at) => Some(true),
+            None => None,
+        }
+    }
+
+    /// The timeout of one attempt, ms. A default ends no call, because the client may have none.
+    pub(crate) fn stated_timeout_ms(&self) -> Option<f64> {
+        Some(self.raw.timeout.as_ref()?.value()?.get())
     }
 
     /// Whether the threads of its caller are counted from a time that lacks most of the wait for it.

@@ -176,7 +176,13 @@ impl<'a> QueueView<'a> {
 
     /// The rate that the threads of its consumer allow on the most instances, if they have no other work.
     pub(crate) fn thread_rate(&self) -> Option<Throughput> {
-        let (w, worker) = (self.system(), self.worker().filter(ServiceView::only_consumes)?);
+        self.worker().filter(ServiceView::only_consumes)?;
+        self.most_thread_rate()
+    }
+
+    /// The same for all work of its consumer, which may also get requests.
+    pub(crate) fn most_thread_rate(&self) -> Option<Throughput> {
+        let (w, worker) = (self.system(), self.worker()?);
         super::backing::only(w.queues().filter(|q| q.worker().is_some_and(|s| s.at == worker.at)))?;
         let limit = w.threads_of(worker.id)?;
         let all = *limit.raw.limit?.value()? as f64 * limit.copies(&mut Provenance::new())?.most;

@@ -100,6 +100,11 @@ impl Flow {
         self.graph.load_if(&self.demand, service, failing, budgets)
     }
 
+    /// Whether any of its requests arrive at a service.
+    pub(crate) fn reaches(&self, service: usize) -> bool {
+        self.loads.base[service] > 0.0
+    }
+
     /// Requests that each service receives for one that enters, first attempts only.
     pub fn for_one(&self, entry: usize) -> Vec<f64> {
         self.graph.for_one(entry, |_| true)

@@ -1,9 +1,14 @@
-//! The time for which a request is in flight at a service or on a call. Only stated times count, so it is a lower bound.
+//! The time for which a request is in flight at a service or on a call: the usual time of its path, for all workloads
+//! together. Only stated times count.
 
+use indexmap::IndexSet;
+
+use super::fact::{FieldRef, Origin, Shown};
 use super::facts::{CallView, ServiceView};
+use super::flow::Flow;
 use super::provenance::Provenance;
 use super::resolved::System;
-use crate::model::brief::Or;
+use super::timing::{Path, Reading, Site, Target};
 
 /// A mean time in flight with its inputs.
 #[derive(Debug, Clone)]
@@ -18,7 +23,7 @@ fn longer(a: Option<Held>, b: Option<Held>) -> Option<Held> {
 
 /// The times of one service.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Times {
+struct Times {
     held: Option<Held>,
     /// The part of its service time in which it waits for its calls, ms.
     blocked_ms: f64,
@@ -26,54 +31,140 @@ pub(crate) struct Times {
     is_mean_of_calls: bool,
 }
 
-fn sum(a: Option<Held>, b: Option<Held>) -> Option<Held> {
-    a.into_iter().chain(b).reduce(|mut all, more| {
-        all.ms += more.ms;
-        all.trace.extend(&more.trace);
-        all
-    })
+/// The usual times of all paths.
+#[derive(Debug)]
+pub(crate) struct InFlight {
+    /// By service, for all its requests together.
+    services: Vec<Times>,
+    flows: Vec<FlowTimes>,
 }
 
-fn times_in_flight(w: &System<'_>) -> Vec<Times> {
-    let own = |s: &ServiceView<'_>| longer(s.busy_time(), s.median_latency());
-    let mut all = Vec::new();
-    for s in w.nodes() {
-        let of_calls = s.time_of_calls();
-        all.push(Times { is_mean_of_calls: of_calls.is_some(), held: of_calls.or_else(|| own(&s)), blocked_ms: 0.0 });
-    }
-    if !w.graph.cycle.is_empty() {
-        return all;
-    }
-    let consumers: foldhash::HashSet<_> =
-        w.queues().filter(|q| !q.is_awaited()).filter_map(|q| Some(q.worker()?.at)).collect();
-    let mut waits = vec![None; all.len()];
-    for link in w.graph.callees_first() {
-        let Some(call) = w.call_at(link.call).filter(CallView::is_awaited) else { continue };
-        let (Some(caller), Some(callee)) = (call.caller(), call.own_median().or_else(|| call.time_of(&all[link.to])))
-        else {
-            continue;
-        };
-        let (mut waited, in_turn) = (call.until_timeout(callee), call.is_in_turn());
-        let made = call.awaited(call.share());
-        waited.ms *= if in_turn { made } else { made.min(1.0) };
-        if !in_turn && made >= 2.0 && call.latency().has_tail() {
-            let timeout = call.raw.timeout.as_ref().and_then(Or::value).map_or(f64::INFINITY, |time| time.get());
-            waited.ms = waited.ms.max(call.latency().least().slowest_of(made).capped(timeout).mean());
-            waited.trace.mention(call.latency_p99());
-        }
-        let combine = if in_turn { sum } else { longer };
-        waits[link.from] = combine(waits[link.from].take(), Some(waited).filter(|held| held.ms > 0.0));
-        let (waited, times) = (waits[link.from].clone(), &mut all[link.from]);
-        // The time of a job includes its calls, and so does a stated latency.
-        let is_consumer = consumers.contains(&caller.at);
-        if is_consumer {
-            times.blocked_ms = waited.as_ref().map_or(0.0, |held| held.ms);
-        }
-        if !caller.latency_p50().stated() {
-            times.held = if is_consumer { longer(own(&caller), waited) } else { sum(own(&caller), waited) };
+/// The usual times of the requests of one flow, as the mean over the regions of each service, ms.
+#[derive(Debug)]
+pub(crate) struct FlowTimes {
+    /// By service: its whole time, and its wait for all its steps.
+    pub whole: Vec<f64>,
+    pub waits: Vec<f64>,
+    /// By call of the file: the wait for it alone.
+    pub calls: Vec<f64>,
+}
+
+impl FlowTimes {
+    fn add(&mut self, service: usize, site: &Site, share: f64) {
+        self.whole[service] += share * site.usual.ms;
+        self.waits[service] += share * (site.usual.waits_ms + site.usual.rest_ms);
+        for wait in &site.waits {
+            if let Target::Call { call, .. } = wait.target {
+                self.calls[call] += share * wait.mean_ms();
+            }
         }
     }
-    all
+}
+
+/// The mean over the sites and the flows of one service, by their loads.
+#[derive(Debug, Clone, Default)]
+struct Mean {
+    load: f64,
+    ms: f64,
+    waits_ms: f64,
+    /// The calls that take a part of that time.
+    calls: Vec<usize>,
+    /// Their longest round trip to another region, ms.
+    trip_ms: f64,
+}
+
+impl Mean {
+    fn add(&mut self, site: &Site, load: f64) {
+        self.load += load;
+        let weight = load / self.load;
+        self.ms += (site.usual.ms - self.ms) * weight;
+        self.waits_ms += (site.usual.waits_ms + site.usual.rest_ms - self.waits_ms) * weight;
+        for wait in &site.waits {
+            if wait.is_remote {
+                self.trip_ms = self.trip_ms.max(wait.trip_ms);
+            }
+            if let Target::Call { call, .. } = wait.target
+                && wait.usual.each_ms > 0.0
+                && !self.calls.contains(&call)
+            {
+                self.calls.push(call);
+            }
+        }
+    }
+}
+
+impl InFlight {
+    fn new(w: &System<'_>) -> Self {
+        let mut means = vec![Mean::default(); w.graph.services.len()];
+        let mut flows = Vec::new();
+        for flow in &w.graph.flows {
+            let path = Path::of_flow(w, flow, Reading::USUAL);
+            let none = vec![0.0; means.len()];
+            let mut times = FlowTimes { whole: none.clone(), waits: none, calls: vec![0.0; w.graph.ends.len()] };
+            for (service, mean) in means.iter_mut().enumerate().filter(|(service, _)| flow.reaches(*service)) {
+                let share = 1.0 / path.sites_of(service).len() as f64;
+                for site in path.sites_of(service) {
+                    mean.add(site, share * flow.loads.base[service]);
+                    times.add(service, site, share);
+                }
+            }
+            flows.push(times);
+        }
+
+        let mut services = Vec::new();
+        for s in w.nodes() {
+            let of_calls = s.time_of_calls();
+            let is_mean_of_calls = of_calls.is_some();
+            services.push(Times { is_mean_of_calls, held: of_calls.or_else(|| s.own_time()), blocked_ms: 0.0 });
+        }
+        // A service takes over the inputs of its callees, so those come first.
+        let mut callers: IndexSet<usize> = w.graph.callers_first().map(|link| link.from).collect();
+        callers.reverse();
+        for service in callers {
+            let (Some(s), mean) = (w.service_at(service), &means[service]) else { continue };
+            // Round trips alone do not say how long a request takes.
+            let Some(trace) = inputs_of(&s, mean, &services) else { continue };
+            if mean.waits_ms <= 0.0 {
+                continue;
+            }
+            let ms = mean.ms.max(s.latency().usual_ms(f64::INFINITY).unwrap_or(0.0));
+            services[service].held = Some(Held { ms, trace });
+            if s.is_consumer() {
+                services[service].blocked_ms = mean.waits_ms;
+            }
+        }
+        Self { services, flows }
+    }
+}
+
+/// The stated times behind the time of a service; `None` if there is none.
+fn inputs_of(s: &ServiceView<'_>, mean: &Mean, services: &[Times]) -> Option<Provenance> {
+    let w = s.system();
+    let mut inputs = s.own_time().map(|own| own.trace);
+    for number in &mean.calls {
+        let (Some(call), Some((_, to))) = (w.call_at(*number), w.graph.ends[*number]) else { continue };
+        if let Some(one) = call.own_median().or_else(|| call.time_of(&services[to])) {
+            inputs.get_or_insert_default().extend(&call.until_timeout(one).trace);
+        }
+    }
+    let mut inputs = inputs?;
+    if mean.trip_ms > 0.0 && w.topology().stated().rtt().is_some() {
+        inputs.note(FieldRef::single("topology", "rtt"), Origin::Stated, Shown::Ms(mean.trip_ms));
+    }
+    Some(inputs)
+}
+
+impl System<'_> {
+    fn in_flight(&self) -> &InFlight {
+        self.memo.held.get_or_init(|| InFlight::new(self))
+    }
+
+    /// Those of a workload by its place in the file. Without one, those of the messages from outside.
+    pub(crate) fn usual_times(&self, workload: Option<usize>) -> Option<&FlowTimes> {
+        let is_meant =
+            |flow: &Flow| workload.map_or(flow.workloads.is_empty(), |place| flow.workloads.contains(&place));
+        self.in_flight().flows.get(self.graph.flows.iter().position(is_meant).unwrap_or(0))
+    }
 }
 
 impl ServiceView<'_> {
@@ -94,10 +185,23 @@ impl ServiceView<'_> {
         (ms > 0.0).then_some(Held { ms, trace })
     }
 
-    fn median_latency(&self) -> Option<Held> {
-        self.raw.latency.as_ref()?;
+    /// Its time by its own fields.
+    fn own_time(&self) -> Option<Held> {
+        longer(self.busy_time(), self.usual_latency())
+    }
+
+    fn usual_latency(&self) -> Option<Held> {
+        let ms = self.latency().usual_ms(f64::INFINITY)?;
         let mut trace = Provenance::new();
-        trace.num(self.latency_p50()).filter(|ms| *ms > 0.0).map(|ms| Held { ms, trace })
+        trace.take(self.latency_p50());
+        Some(Held { ms, trace })
+    }
+
+    /// Whether it takes messages from a broker.
+    pub(crate) fn is_consumer(&self) -> bool {
+        let w = self.system();
+        let all = || w.queues().filter(|q| !q.is_awaited()).filter_map(|q| Some(q.worker()?.at)).collect();
+        w.memo.consumers.get_or_init(all).contains(&self.at)
     }
 
     /// The mean time of the calls to a last callee, by their loads, if any of them states its own.
@@ -108,9 +212,7 @@ impl ServiceView<'_> {
         }
         let (mut mean, mut loads) = (Held { ms: 0.0, trace: Provenance::new() }, 0.0);
         for call in w.calls_to(self.id) {
-            let Some(own) = call.own_median().or_else(|| longer(self.busy_time(), self.median_latency())) else {
-                continue;
-            };
+            let Some(own) = call.own_median().or_else(|| self.own_time()) else { continue };
             let load = call.load().unwrap_or(0.0).max(1e-9);
             loads += load;
             mean.ms += (own.ms - mean.ms) * load / loads;
@@ -121,7 +223,7 @@ impl ServiceView<'_> {
 
     fn times(&self) -> Option<&Times> {
         let place = *self.system().graph.index.get(self.id)?;
-        Some(&self.system().memo.held.get_or_init(|| times_in_flight(self.system()))[place])
+        Some(&self.system().in_flight().services[place])
     }
 
     /// Its latency, or else its service time with the wait for its calls.
@@ -157,17 +259,16 @@ impl CallView<'_> {
         if !times.is_mean_of_calls {
             return times.held.clone();
         }
-        let callee = self.callee()?;
-        longer(callee.busy_time(), callee.median_latency())
+        self.callee()?.own_time()
     }
 
     /// Caps a time of the callee at the stated timeout.
     pub(super) fn until_timeout(&self, mut held: Held) -> Held {
-        if let Some(Or::A(timeout)) = self.raw.timeout
-            && timeout.get() < held.ms
+        if let Some(timeout) = self.stated_timeout_ms()
+            && timeout < held.ms
         {
             held.trace.take(self.timeout());
-            held.ms = timeout.get();
+            held.ms = timeout;
         }
         held
     }

@@ -5,9 +5,9 @@ use std::any::Any;
 use std::hash::Hash;
 use std::sync::{Mutex, OnceLock, PoisonError};
 
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 
-use super::fact::Known;
+use super::fact::{FieldRef, Known};
 use super::provenance::Provenance;
 use super::wait::{Wait, Waiting};
 use crate::model::brief::refs::{Ref, ToZone};
@@ -86,6 +86,8 @@ pub(crate) struct Memo {
     pub budgets: AnyCell,
     /// The proven p99 of each call.
     pub call_tails: AnyCell,
+    /// The estimated p99 of the callee of each call.
+    pub callee_tails: AnyCell,
     /// The entities that the steps of flows use.
     pub uses: OnceLock<Vec<super::flows::Use>>,
     /// The share of its deadline that each call gets.
@@ -94,8 +96,10 @@ pub(crate) struct Memo {
     pub waits: OnceLock<Vec<Option<(Wait, Provenance)>>>,
     /// The queues, limiters and caches at each service and call.
     pub attached: OnceLock<super::attached::Attached>,
+    /// The services that take messages from a broker.
+    pub consumers: OnceLock<HashSet<FieldRef>>,
     /// The time in flight of a request at each service.
-    pub held: OnceLock<Vec<super::held::Times>>,
+    pub held: OnceLock<super::held::InFlight>,
     /// The loads behind limiters, pools and queues.
     pub admitted: OnceLock<super::load::Admitted>,
     /// The load of each service against its capacity.

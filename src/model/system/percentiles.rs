@@ -39,6 +39,11 @@ impl Percentiles {
         points
     }
 
+    /// The median, unless the tail alone proves a longer mean. No time counts beyond a limit.
+    pub fn usual_ms(self, limit: f64) -> Option<f64> {
+        Some(self.p50?.min(limit).max(least_mean(&self.points(), limit)))
+    }
+
     /// The times without an assumption on their shape: the median, and each stated tail for its share of the requests.
     pub fn least(self) -> Distribution {
         // Slightly more than 1% take at least the p99, so that it is the p99 of the result too.
@@ -54,6 +59,12 @@ impl Percentiles {
         points.push(Point { ms: self.p50.unwrap_or(0.0), share: 1.0 - slower });
         Distribution::of(points)
     }
+}
+
+/// The least mean that stated percentiles allow, where no time counts beyond a limit.
+pub(crate) fn least_mean(points: &[(f64, f64)], limit: f64) -> f64 {
+    let fewer = points.iter().skip(1).map(|(_, share)| *share).chain([0.0]);
+    points.iter().zip(fewer).map(|((ms, share), fewer)| ms.min(limit) * (share - fewer)).sum()
 }
 
 impl<'a> CallView<'a> {

@@ -3,7 +3,8 @@
 use super::canvas::{Bar, Picture, Tone, bars, rate, time};
 use crate::collect::CollectVec;
 use crate::evaluation::assessment::tables::calls::{CallRow, calls};
-use crate::evaluation::numbers::latency::budget::{Range, Step, StepKind, budgets, steps};
+use crate::evaluation::numbers::latency::budget::budgets;
+use crate::evaluation::numbers::latency::waterfall::{Step, StepKind, Waterfall};
 use crate::evaluation::questions::step::covers;
 use crate::model::brief::Or;
 use crate::model::system::wait::hard_limit;
@@ -62,28 +63,34 @@ pub(super) fn request_time(w: &System<'_>, path: &str, cells: usize) -> Option<P
         StepKind::Call { call, .. } => w.call_at(call).is_some_and(|own| covers(&own.at.to_string(), path)),
         _ => false,
     };
-    let timed = budgets(w).iter().filter_map(|budget| Some((budget, w.workload(budget.workload.name())?)));
-    let timed = timed.map(|(budget, x)| (budget, steps(&x), x)).collect_vec();
-    let (budget, steps, x) = timed.iter().find(|(_, steps, _)| steps.iter().any(is_at)).or(timed.first())?;
+    let mut timed = Vec::new();
+    for budget in budgets(w) {
+        let Some(x) = w.workload(budget.workload.name()) else { continue };
+        timed.extend(Waterfall::new(&x).map(|waterfall| (budget, waterfall, x)));
+    }
+    let (budget, waterfall, x) = timed.iter().find(|(_, own, _)| own.steps.iter().any(is_at)).or(timed.first())?;
+    let steps = &waterfall.steps;
     let mut all = steps.iter().map(step_bar).collect_vec();
-    let range = |Range { short, long }: Range| match [short, long].map(|ms| time(rounded(ms, 2))) {
-        [short, _] if !budget.untimed.is_empty() => format!("{short} or more"),
-        [short, long] if short == long => short,
-        [short, long] => format!("{short} to {long}"),
+    let total = |label: &str, short: f64, long: f64| {
+        let value = match [short, long].map(|ms| time(rounded(ms, 2))) {
+            [short, _] if !budget.untimed.is_empty() => format!("{short} or more"),
+            [short, long] if short == long => short,
+            [short, long] => format!("{short} to {long}"),
+        };
+        Bar::new(label, vec![(short, '█', Tone::Accent), (long, '▒', Tone::Muted)], value)
     };
-    let total = |label: &str, own: Range| {
-        Bar::new(label, vec![(own.short, '█', Tone::Accent), (own.long, '▒', Tone::Muted)], range(own))
-    };
+    all.push(total("in all", waterfall.parallel_ms, waterfall.ms));
     if !budget.lacks_tail {
-        all.extend([total("median", budget.median), total("p99", budget.p99)]);
+        all.push(total("p99", budget.p99.short, budget.p99.long));
     }
     if let Some(limit) = x.deadline().value {
         let name = if x.stated().deadline().is_some() { "deadline" } else { "latency goal" };
         all.push(Bar::new(name, vec![(limit.get(), '█', Tone::Good)], time(limit.get())));
     }
     let order = if budget.lacks_order { ", if its calls run in turn" } else { "" };
+    let from = waterfall.region.map_or_else(String::new, |region| format!(" from {region}"));
     Some(
-        Picture::new(format!("Time of a request of {}{order}", x.id), bars(all, cells))
+        Picture::new(format!("Time of a request of {}{from}{order}", x.id), bars(all, cells))
             .around(steps.iter().position(is_at)),
     )
 }
@@ -93,6 +100,9 @@ fn step_bar(step: &Step) -> Bar {
         StepKind::Clients(region) => format!("from {region}"),
         StepKind::Work(service) => service.to_string(),
         StepKind::Call { to, .. } => format!("→ {to}"),
+        StepKind::Trip(_) => "round trip".to_owned(),
+        StepKind::Rest { has_trips: false } => "slow responses".to_owned(),
+        StepKind::Rest { has_trips: true } => "network, tails".to_owned(),
         StepKind::Read(dataset) => format!("read {dataset}"),
         StepKind::Write(dataset) => format!("commit {dataset}"),
     };

@@ -42,8 +42,10 @@ fn the_waterfall_shows_where_the_time_goes() {
         pictures::of(&assess(&brief), &CardId::of_path(&brief, &order.path), Some(&order), (60, 20)).remove(0);
     let lines: Vec<String> =
         picture.lines.iter().map(|line| line.iter().map(|(text, _)| text.as_str()).collect()).collect();
-    let words: Vec<String> =
-        lines.iter().map(|line| line.replace('█', "").split_whitespace().collect::<Vec<_>>().join(" ")).collect();
+    let words: Vec<String> = lines
+        .iter()
+        .map(|line| line.replace(['█', '▒'], "").split_whitespace().collect::<Vec<_>>().join(" "))
+        .collect();
     assert_eq!(picture.title, "Time of a request of pages, if its calls run in turn");
-    assert_eq!(words, ["web 20 ms", "→ prices 4 x 65 ms = 260 ms", "latency goal 200 ms"]);
+    assert_eq!(words, ["web 20 ms", "→ prices 4 x 65 ms = 260 ms", "in all 85 ms to 280 ms", "latency goal 200 ms"]);
 }

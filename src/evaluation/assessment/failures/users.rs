@@ -12,6 +12,8 @@ use crate::evaluation::numbers::served::{
 use crate::model::system::callees::EdgeKind;
 use crate::model::system::load::exceeds;
 use crate::model::system::loss::Part;
+use crate::model::system::network::Edge;
+use crate::model::system::wait::wait_of;
 use crate::text::number::{per_s, roughly, significant, whole_percent};
 
 /// Smaller changes of a share are not reported.
@@ -482,16 +484,27 @@ pub(in crate::evaluation::assessment) fn degraded(w: &System<'_>, result: &Serve
     let (model, network) = (Model::of(w), w.network());
     let optional =
         result.failing_calls.iter().filter(|call| model.is_optional(call.edge)).map(|call| network.edges[call.edge]);
-    let missed = optional.filter(|edge| edge.kind == EdgeKind::Waits && model.is_needed[edge.from]);
-    let names: indexmap::IndexSet<&Name> = missed.map(|edge| network.parts[edge.to].name()).collect();
+    let missed = optional.filter(|edge| edge.kind == EdgeKind::Waits && model.is_needed[edge.from]).collect_vec();
+    let names: indexmap::IndexSet<&Name> = missed.iter().map(|edge| network.parts[edge.to].name()).collect();
     let slowest = result.requests.iter().filter(|own| own.stalled.0 > 0.0).map(|own| own.stall_ms).reduce(f64::max);
     let is_slow = result.failing_calls.iter().any(|call| call.times_out) || slowest == Some(f64::INFINITY);
+    let longest: f64 = missed.iter().map(|edge| longest_wait_ms(w, edge)).sum();
     let time = match slowest.filter(|_| is_slow) {
+        // Some requests wait longer for another part, with or without this failure.
+        Some(ms) if exceeds(ms, longest) => phrase!(", after waiting up to {} for it", show_ms(significant(longest))),
         Some(f64::INFINITY) => phrase!(", but wait for it without a timeout"),
         Some(ms) => phrase!(", after waiting up to {} for it{}", show_ms(significant(ms)), too_slow(w, result)),
         None => Phrase::new(),
     };
     (!names.is_empty()).then(|| phrase!("callers respond without {}{time}", Phrase::listed(names, 3)))
+}
+
+/// The time after which a request has given up all its calls on an edge, ms.
+fn longest_wait_ms(w: &System<'_>, edge: &Edge) -> f64 {
+    let Some(call) = edge.call.and_then(|number| w.call_at(number)) else { return f64::INFINITY };
+    let wait = call.stated_timeout_ms().and_then(|_| wait_of(&call, &mut Provenance::new())?.worst_ms()?.ok());
+    let turns = if call.is_in_turn() { call.stated().per_request().unwrap_or(1.0).ceil() } else { 1.0 };
+    wait.map_or(f64::INFINITY, |ms| ms * turns * f64::from(call.retry().behind))
 }
 
 /// The latency objective that the waiting requests miss, as the end of a clause.

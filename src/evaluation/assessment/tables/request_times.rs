@@ -1,25 +1,36 @@
 //! Where the time of a request goes, in a sentence or two for each workload whose time matters.
 
-use crate::evaluation::numbers::latency::budget::{Budget, Step, StepKind, budgets, slowest_failure, steps};
+use crate::evaluation::numbers::latency::budget::{Budget, budgets, slowest_failure};
+use crate::evaluation::numbers::latency::waterfall::{Step, StepKind, Waterfall};
 use crate::evaluation::numbers::prelude::*;
 use crate::order::Order;
 use crate::text::number::{percent, rounded};
 
 /// The steps that a sentence names.
 const NAMED: usize = 4;
-/// Those below this share of the longest are left out.
-const NEGLIGIBLE: f64 = 0.05;
+/// Those below this share of the time are left out.
+const NEGLIGIBLE: f64 = 0.01;
+/// A second time is named if it differs from the first by this share.
+const NOTICEABLE: f64 = 0.1;
 
 pub(crate) fn request_times(w: &System<'_>) -> Vec<Phrase> {
     let mut all = Vec::new();
     for budget in budgets(w) {
         let Some(x) = w.workload(budget.workload.name()).filter(is_timed) else { continue };
-        let mut text = phrase!("a request of {} takes {}", x.id, total(budget));
-        let parts = largest(w, &steps(&x));
-        match &parts[..] {
-            [] => {}
-            [only] => text += &phrase!(". Its longest step, by its median: {only}"),
-            _ => text += &phrase!(". Its longest steps, by their medians: {}", Phrase::separated(parts, "; ")),
+        let Some(waterfall) = Waterfall::new(&x) else { continue };
+        let from = waterfall.region.map_or_else(Phrase::new, |region| phrase!(" from {region}"));
+        let mut text = phrase!("a request of {}{from} takes {}", x.id, total(budget, &waterfall));
+        let (parts, are_all) = longest(w, &waterfall);
+        if !parts.is_empty() {
+            let steps = match (are_all, parts.len()) {
+                (true, _) => "The time goes to",
+                (false, 1) => "Its longest step is",
+                (false, _) => "Its longest steps are",
+            };
+            text += &phrase!(". {steps} {}", Phrase::join(parts, "and"));
+        }
+        if waterfall.defaults_ms > NOTICEABLE * waterfall.ms {
+            text += &phrase!(". Round trips that are not stated add about {}", about(waterfall.defaults_ms));
         }
         if !budget.untimed.is_empty() {
             text += &phrase!(". No time is stated for {}", Phrase::listed(&budget.untimed, 3));
@@ -43,52 +54,70 @@ fn about(ms: f64) -> String {
 }
 
 /// A tail is given only where all its inputs are stated.
-fn total(budget: &Budget) -> String {
-    let (median, p99) = (about(budget.median.short), about(budget.p99.short));
-    let in_turn = about(budget.median_in_turn);
-    if budget.lacks_order && in_turn != median {
-        let bound = if budget.untimed.is_empty() { "about" } else { "at least" };
-        format!("{bound} {median} if its calls run in parallel, and {in_turn} if they run in turn")
-    } else if !budget.untimed.is_empty() {
-        format!("at least {median}")
-    } else if budget.lacks_tail || about(budget.p99.long) != p99 {
-        format!("about {median}")
-    } else {
-        format!("about {median}, and {p99} at the p99")
+fn total(budget: &Budget, waterfall: &Waterfall) -> String {
+    let (time, parallel, p99) = (about(waterfall.ms), about(waterfall.parallel_ms), about(budget.p99.short));
+    let bound = if budget.untimed.is_empty() { "about" } else { "at least" };
+    if waterfall.ms > (1.0 + NOTICEABLE) * waterfall.parallel_ms {
+        return format!("{bound} {parallel} if its calls run in parallel, and {time} if they run in turn");
+    }
+    // A long call that few requests make holds threads, and leaves the median alone.
+    let is_mean = waterfall.region.is_none() && waterfall.ms > (1.0 + NOTICEABLE) * budget.median.short;
+    let time = if is_mean { format!("{time} on average") } else { time };
+    let has_tail = budget.untimed.is_empty() && !budget.lacks_tail && about(budget.p99.long) == p99;
+    match waterfall.region {
+        _ if !has_tail => format!("{bound} {time}"),
+        Some(_) => format!("about {time}, and the p99 of all regions is {p99}"),
+        None => format!("about {time}, and {p99} at the p99"),
     }
 }
 
-fn largest(w: &System<'_>, steps: &[Step]) -> Vec<Phrase> {
-    let mut last = steps.iter().filter(|step| !step.has_parts || step.count > 1.0).collect_vec();
+/// The longest steps that add to the time, and whether they are all.
+fn longest(w: &System<'_>, waterfall: &Waterfall) -> (Vec<Phrase>, bool) {
+    let mut adding = Vec::new();
+    // The steps below a call count only where each request makes it once.
+    let mut whole_at = None;
+    for step in &waterfall.steps {
+        if whole_at.is_some_and(|depth| step.depth > depth) {
+            continue;
+        }
+        let is_divided = step.has_parts && step.count == 1.0 && !step.is_hidden;
+        whole_at = if is_divided { None } else { Some(step.depth) };
+        if !is_divided && !step.is_hidden {
+            adding.push(step);
+        }
+    }
     let mean = |step: &Step| step.ms * step.count.min(1.0);
-    last.order_by(|a, b| mean(b).total_cmp(&mean(a)));
-    let longest = last.first().map_or(0.0, |step| mean(step));
-    last.retain(|step| mean(step) >= NEGLIGIBLE * longest);
-    last.into_iter().take(NAMED).map(|step| in_words(w, step, steps)).collect_vec()
+    adding.order_by(|a, b| mean(b).total_cmp(&mean(a)));
+    adding.retain(|step| mean(step) >= NEGLIGIBLE * waterfall.ms);
+    let named = adding.iter().take(NAMED).map(|step| in_words(w, step, &waterfall.steps)).collect_vec();
+    (named, adding.len() <= NAMED)
 }
 
 fn in_words(w: &System<'_>, step: &Step, all: &[Step]) -> Phrase {
     let what = match step.kind {
         StepKind::Clients(region) => phrase!("the round trip from {region}"),
         StepKind::Work(service) => Phrase::of(service),
+        StepKind::Trip(to) => phrase!("the round trip to {to}"),
+        StepKind::Rest { has_trips: false } => phrase!("slow responses"),
+        StepKind::Rest { has_trips: true } => phrase!("round trips and slow responses"),
         StepKind::Read(dataset) => phrase!("a read of {dataset}"),
         StepKind::Write(dataset) => phrase!("a commit of {dataset}"),
-        StepKind::Call { call, to, .. } => {
-            let is_twin = |other: &Step| matches!(other.kind, StepKind::Call { call: own, to: same, .. } if same == to && own != call);
+        StepKind::Call { call, to } => {
+            let is_twin = |other: &Step| matches!(other.kind, StepKind::Call { call: own, to: same } if same == to && own != call);
             match w.call_at(call) {
-                Some(call) if all.iter().any(is_twin) => phrase!("{to} ({})", call.id),
+                Some(call) if all.iter().any(is_twin) => phrase!("the call {}", call.id),
                 _ => Phrase::of(to),
             }
         }
     };
     let (count, each, ms) = (show_short(step.count), show_ms(step.each_ms), show_ms(step.ms));
     if step.count < 1.0 {
-        phrase!("{what} {ms}, for {} of the requests", percent(step.count))
+        phrase!("{what} ({ms} for {} of the requests)", percent(step.count))
     } else if step.count == 1.0 {
-        phrase!("{what} {ms}")
+        phrase!("{what} ({ms})")
     } else if step.in_turn {
-        phrase!("{what} {count} x {each} = {ms}")
+        phrase!("{what} ({count} x {each} = {ms})")
     } else {
-        phrase!("{what} {ms}, the slowest of {count} calls")
+        phrase!("{what} ({ms} for the slowest of {count} calls)")
     }
 }

@@ -5,13 +5,13 @@ use crate::collect::CollectVec;
 use crate::evaluation::map::pen::{Pen, nth};
 use crate::evaluation::map::{Canvas, Tone};
 use crate::evaluation::numbers::distance::between;
-use crate::evaluation::numbers::latency::Route;
 use crate::evaluation::numbers::latency::access::{Recovery, Times, clients, route};
 use crate::evaluation::numbers::outcome::{Lost, Outcome, Writes};
 use crate::evaluation::numbers::prelude::{Amount, DatasetView, Figure, Scheme};
 use crate::model::brief::Rate;
 use crate::model::system::Provenance;
 use crate::model::system::loss::{Part, is_zone_up};
+use crate::model::system::timing::Route;
 use crate::text::clip::{truncate, width};
 use crate::text::number::{compact_rate, whole_percent};
 

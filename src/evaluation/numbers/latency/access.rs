@@ -1,10 +1,11 @@
 //! A dataset as the clients of each region see it: the times of writes and reads, and what a loss does to them.
 
-use super::quorum_commit::{Route, read_ms, write_route};
+use super::quorum_commit::read_ms;
 use crate::evaluation::numbers::distance::between;
 use crate::evaluation::numbers::outcome::{Event, Outcome, Writes};
 use crate::evaluation::numbers::prelude::*;
 use crate::model::system::loss::Part;
+use crate::model::system::timing::{Route, write_route};
 use crate::order::Order;
 
 /// The clients of all workloads of a dataset, weighted by their rates; the largest share first.

@@ -5,16 +5,14 @@ pub(crate) mod budget;
 pub(crate) mod calls;
 mod commit;
 mod estimate;
-mod legs;
 pub(crate) mod objective;
-mod path;
 mod quorum_commit;
-pub(crate) mod reading;
 mod request;
 mod round_trip_floor;
+pub(crate) mod waterfall;
 
 use super::Number;
-pub(crate) use quorum_commit::{Route, commit_from, commit_of, write_route};
+pub(crate) use quorum_commit::{commit_from, commit_of};
 
 /// The heading of these numbers in lists.
 const GROUP: &str = "Latency";

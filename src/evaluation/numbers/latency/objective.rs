@@ -1,11 +1,9 @@
 //! The time of the requests of a workload, with each region of clients at its share, and the bounds for its objectives.
 
-use super::legs::Inputs;
-use super::path::{Path, Scenario, SiteId, Target, USUAL};
-use super::reading::Reading;
 use crate::evaluation::numbers::prelude::*;
 use crate::formulas::tail::Distribution;
 use crate::model::system::load::exceeds;
+use crate::model::system::timing::{HEALTHY, Inputs, Path, Reading, Scenario, SiteId, Target};
 
 /// The requests of the clients in one region.
 #[derive(Debug, Clone)]
@@ -65,20 +63,32 @@ impl<'a> Requests<'a> {
     }
 
     /// The largest part of the time of a site, for the requests at a percentile.
-    fn largest_step(&self, mut site: SiteId, level: f64) -> (f64, Step) {
+    fn largest_step(&self, mut site: SiteId, mut level: f64) -> (f64, Step) {
+        // The timeout of an optional call cuts its callee short.
+        let mut most_ms = f64::INFINITY;
         loop {
             let own = self.path.site(site);
             let waits = own.waits.iter().map(|wait| (wait.all.percentile(level), wait));
             let own_ms = own.own.percentile(level);
+            // A stated tail of the service can be far longer than all its steps.
+            let (whole_ms, steps_ms) =
+                (own.time.percentile(level), own_ms + waits.clone().map(|(ms, _)| ms).sum::<f64>());
+            if whole_ms > 2.0 * steps_ms && self.path.is_measured(site) {
+                return (whole_ms.min(most_ms), Step::Service(site.service));
+            }
             let Some((ms, wait)) = waits.max_by(|a, b| a.0.total_cmp(&b.0)).filter(|(ms, _)| *ms > own_ms) else {
-                return (own.time.percentile(level).min(own_ms.max(own.time.median())), Step::Service(site.service));
+                let ms = whole_ms.min(own_ms.max(own.time.median()));
+                return (ms.min(most_ms), Step::Service(site.service));
             };
             let (call, callee) = match wait.target {
                 Target::Read(dataset) => return (ms, Step::Store { dataset, writes: false }),
                 Target::Write(dataset) => return (ms, Step::Store { dataset, writes: true }),
                 Target::Call { call, site } => (call, site),
             };
-            let (count, each) = (wait.count.floor(), wait.one.median() - wait.trip_ms);
+            let each = wait.one.median() - wait.trip_ms;
+            // Of 2.3 calls in turn, the slower requests make three.
+            let makes_more = wait.in_turn && wait.count.fract() > 1.0 - level;
+            let count = if makes_more { wait.count.ceil() } else { wait.count.floor() };
             let is_repeated = count > 1.0 && exceeds(ms, wait.one.percentile(level));
             let step = match callee {
                 _ if is_repeated && wait.in_turn => Step::InTurn { call, count, trip: wait.trip_ms, each },
@@ -87,6 +97,9 @@ impl<'a> Requests<'a> {
                 None => Step::Call(call),
                 Some(callee) => {
                     site = callee;
+                    most_ms = most_ms.min(ms);
+                    // The slow requests are a larger share of those that make a rare call.
+                    level = 1.0 - ((1.0 - level) / wait.count.min(1.0)).min(0.5);
                     continue;
                 }
             };
@@ -138,6 +151,11 @@ pub(crate) struct Deciding {
     /// The region with most of these requests, and its round trip to the entry, ms.
     trip: (Option<Id>, f64),
     largest: (f64, Step),
+    /// The same for the median of their clients, with the share of those clients.
+    largest_at_median: (f64, Step),
+    clients_share: f64,
+    /// Whether `ms` is that median.
+    pub is_median: bool,
     pub inputs: Inputs,
     /// Whether the order of some calls is not stated.
     lacks_order: bool,
@@ -150,7 +168,7 @@ impl Deciding {
         }
         let workload = slo.system().workload(slo.stated().workload().as_ref()?)?;
         let level = as_percentile(slo.objective().value?.get());
-        let mut requests = Requests::new(&workload, reading, &USUAL, includes_clients(slo))?;
+        let mut requests = Requests::new(&workload, reading, &HEALTHY, includes_clients(slo))?;
         let inputs = std::mem::take(requests.path.inputs());
         let ms = requests.time.percentile(level);
         let clients = requests.slowest_clients(ms);
@@ -166,9 +184,22 @@ impl Deciding {
             region: if is_own { clients.region } else { None },
             trip: (clients.region, clients.trip_ms),
             largest: requests.largest_step(clients.site, 1.0 - ((1.0 - level) / clients.share).min(0.5)),
+            largest_at_median: requests.largest_step(clients.site, 0.5),
+            clients_share: clients.share,
+            is_median: false,
             inputs,
             lacks_order: requests.path.lacks_order,
         })
+    }
+
+    /// The requests that show a miss of a threshold best: a tail says too little where the median misses it too.
+    pub fn beyond(&self, threshold: f64) -> Self {
+        if !exceeds(self.median_ms, threshold) || !exceeds(self.ms, self.median_ms) {
+            return self.clone();
+        }
+        let region = if self.clients_share < 1.0 { self.trip.0 } else { self.region };
+        let (ms, largest) = (self.median_ms, self.largest_at_median);
+        Self { ms, largest, region, share: self.clients_share, is_median: true, ..self.clone() }
     }
 
     /// All inputs, the deciding ones first.
@@ -193,7 +224,7 @@ impl Deciding {
             Step::Service(service) => phrase!("{} takes {}", w.graph.services[service], show_ms(ms)),
             Step::Call(call) => phrase!("a call to {} takes {}", callee(call), show_ms(ms)),
             Step::Trip { call, trip } => phrase!("the round trip to {} takes {}", callee(call), show_ms(trip)),
-            Step::InTurn { call, count, trip, each } if exceeds(ms, (count + 1.0) * (trip + each)) => {
+            Step::InTurn { call, count, trip, each } if exceeds(ms, count * (trip + each)) => {
                 phrase!("{count} calls to {} take {} in all, with the slow ones", callee(call), show_ms(ms))
             }
             Step::InTurn { call, count, trip, each } if trip > 0.0 && each > 0.0 => {

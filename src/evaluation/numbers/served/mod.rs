@@ -10,6 +10,7 @@ mod gate;
 mod interruption;
 mod limit;
 mod model;
+mod path_times;
 mod policy;
 mod reply;
 mod scaling;

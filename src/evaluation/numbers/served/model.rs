@@ -142,8 +142,19 @@ impl Model {
         };
         let is_needed = network.parts.iter().enumerate().map(is_needed).collect_vec();
         Self { at: network.parts.clone(), parts, links, routes, sources, is_needed }
+            .with_path_times()
             .with_usual_waits()
             .with_thread_rates()
+    }
+
+    fn with_path_times(mut self) -> Self {
+        if self.sources.iter().any(|source| source.path.has_waits()) {
+            let all = super::walk::shortfalls(&self);
+            for (source, shortfalls_ms) in self.sources.iter_mut().zip(all) {
+                source.path.shortfalls_ms = shortfalls_ms;
+            }
+        }
+        self
     }
 
     /// The service time of a consumer includes its calls as a walk times them, with their tails and round trips.
@@ -159,11 +170,8 @@ impl Model {
 
     fn with_thread_rates(mut self) -> Self {
         let threads = |part: &Part| {
-            part.gates
-                .iter()
-                .filter(|gate| gate.unit == Unit::Pool && part.batch > 0.0)
-                .filter_map(Gate::slots)
-                .reduce(f64::min)
+            let is_consumer = part.batch > 0.0;
+            if is_consumer { part.gates.iter().filter_map(Gate::slots).reduce(f64::min) } else { None }
         };
         if self.parts.iter().any(|part| threads(part).is_some()) {
             let waits = super::walk::usual_waits(&self);

@@ -111,6 +111,9 @@ impl Reply {
         self.stall = long;
         if short.share > 0.0 && 2.0 * short.ms >= long.ms {
             self.stall.share = either(long.share, short.share);
+            if short.share > long.share {
+                self.stall.edge = short.edge;
+            }
             self.stall.good = long.good.max(short.good);
             self.stall.is_random = long.is_random && short.is_random;
             if in_turn && long.ms.is_finite() {
@@ -164,13 +167,10 @@ impl Reply {
         }
         self.add_time(call.ms * turns * made.min(1.0), in_turn);
         self.spread = self.spread.max(if made < 1.0 { 0.0 } else { call.spread });
-        let stall = Stall {
-            share: affected(call.stall.share),
-            ms: call.stall.ms * turns,
-            good: good(call.stall.good),
-            edge,
-            ..call.stall
-        };
+        let (share, good) = (affected(call.stall.share), good(call.stall.good));
+        // Of several calls in turn, a request waits for each that stalls, until one fails and ends it.
+        let stalling = if turns > 1.0 && share > 0.0 { (turns * call.stall.share / share).max(1.0) } else { 1.0 };
+        let stall = Stall { share, ms: call.stall.ms * (1.0 + (stalling - 1.0) * good), good, edge, ..call.stall };
         self.add_stall(stall, in_turn);
     }
 }
@@ -185,10 +185,4 @@ pub(super) fn beyond_percentiles(points: &[(f64, f64)], limit: f64) -> f64 {
             more * (fewer / more).powf((limit / from).ln() / (to / from).ln())
         }
     }
-}
-
-/// The least mean that stated percentiles allow, where no time counts beyond a limit.
-pub(super) fn least_mean(points: &[(f64, f64)], limit: f64) -> f64 {
-    let fewer = points.iter().skip(1).map(|(_, share)| *share).chain([0.0]);
-    points.iter().zip(fewer).map(|((ms, share), fewer)| ms.min(limit) * (share - fewer)).sum()
 }

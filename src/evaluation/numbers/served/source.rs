@@ -1,9 +1,8 @@
 //! The workloads and the messages from outside, each with what its requests need and how long they wait.
 
 use super::model::Link;
+use super::path_times::PathTimes;
 use super::policy::Policy;
-use super::reply::{Reply, Stall};
-use crate::evaluation::numbers::latency::calls::{Stragglers, stragglers};
 use crate::evaluation::numbers::prelude::*;
 use crate::model::system::callees::EdgeKind;
 use crate::model::system::load::{self, Routes, Use};
@@ -27,8 +26,7 @@ pub(super) struct Source {
     /// By part: whether its requests arrive there, and whether they fail without it.
     pub reaches: Vec<bool>,
     pub needs: Vec<bool>,
-    /// By call of the file; empty if no call is made in parallel to itself.
-    stragglers: Vec<Stragglers>,
+    pub path: PathTimes,
 }
 
 impl Source {
@@ -45,7 +43,7 @@ impl Source {
             uses: route.uses.clone(),
             reaches: routes.reached(route, &|_| true),
             needs: routes.reached(route, &is_needed),
-            stragglers: stragglers(w, w.workloads().position(|x| x.at == route.at)),
+            path: PathTimes::new(w, route.at, links),
         };
         if let Some(x) = w.workload(route.at.name()).filter(|x| x.at == route.at) {
             own.policy = Policy::of_clients(&x);
@@ -56,16 +54,6 @@ impl Source {
             }
         }
         own
-    }
-
-    /// The requests that wait for the slowest of the parallel calls of an edge, each of which gets this reply.
-    pub fn stragglers(&self, call: Option<usize>, edge: usize, one: &Reply) -> Stall {
-        match call.and_then(|number| self.stragglers.get(number)) {
-            Some(own) if one.failed < 1.0 => {
-                Stall { share: own.share, ms: own.extra_ms, good: 1.0, retried: (0.0, 0.0), is_random: true, edge }
-            }
-            _ => Stall::default(),
-        }
     }
 
     pub fn is_workload(&self) -> bool {

@@ -1,10 +1,10 @@
 //! The limits of a dataset: those of its shards, of its nodes and of its product.
 
-use crate::evaluation::numbers::latency::write_route;
 use crate::evaluation::numbers::partitioning::hottest_share;
 use crate::evaluation::numbers::prelude::*;
 use crate::model::brief::catalogue::Kind as ProductKind;
 use crate::model::system::loss::Part;
+use crate::model::system::timing::write_route;
 
 /// Any store is taken to handle so many writes a second, and any provider so many calls.
 pub(crate) const MODEST_RATE: f64 = 500.0;

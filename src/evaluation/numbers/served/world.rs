@@ -3,6 +3,7 @@
 use super::interruption::NOTICED_MS;
 use crate::evaluation::numbers::outcome::{Event, events};
 use crate::evaluation::numbers::prelude::*;
+pub(crate) use crate::model::system::timing::Slowdown;
 
 /// The factor of an overload that states none, as in the simulation.
 const USUAL_OVERLOAD: f64 = 2.0;
@@ -12,15 +13,6 @@ const MOST_WORLDS: usize = 500;
 const MOST_CACHES: usize = 12;
 /// The most dependencies that are tried one by one for a failure without a scope.
 const MOST_DEPENDENCIES: usize = 100;
-
-#[derive(Debug, Clone, Copy, PartialEq)]
-pub(crate) enum Slowdown {
-    /// Work takes this many times as long.
-    Factor(f64),
-    /// Each response is late by so many ms.
-    Delay(f64),
-    Hang,
-}
 
 /// The parts that an event strikes.
 #[derive(Debug, Clone)]

@@ -163,7 +163,7 @@ impl Guard<'_> {
         // As in the walk, only the loss of a region changes the round trips.
         let loses_region = case.world.events.iter().any(|(event, _)| event.has_region());
         let lost = if loses_region { losses(&case.world, &self.s.at).0 } else { Vec::new() };
-        let timeout = call.stated().timeout().as_ref().and_then(Or::value).map_or(f64::INFINITY, |time| time.get());
+        let timeout = call.stated_timeout_ms().unwrap_or(f64::INFINITY);
         Farthest::of(&call, &lost)?.time(mean, timeout)
     }
 

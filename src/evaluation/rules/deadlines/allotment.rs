@@ -1,9 +1,10 @@
 //! Divides each deadline among the calls below it. Needs add up from the last calls, and spare time flows back down.
 
 use super::healthy::shortest;
-use crate::evaluation::numbers::latency::calls::healthy_ms;
-use crate::evaluation::numbers::latency::reading::PLAUSIBLE;
+use crate::evaluation::numbers::latency::calls::{callee_tail_ms, healthy_ms};
 use crate::evaluation::rules::prelude::*;
+use crate::model::system::timing::PLAUSIBLE;
+use crate::text::number::rounded;
 
 /// The timeout as a multiple of the tail where another attempt or an inner timeout follows, and the least for a retry.
 const USUAL: f64 = 4.0;
@@ -47,6 +48,10 @@ struct Need {
 }
 
 impl Need {
+    fn max(self, other: Self) -> Self {
+        Self { least: self.least.max(other.least), fair: self.fair.max(other.fair), wish: self.wish.max(other.wish) }
+    }
+
     /// Its part of the room that `all` has.
     fn share(self, room: f64, all: Self) -> f64 {
         let part = |from: f64, to: f64| ((room - from) / (to - from)).clamp(0.0, 1.0);
@@ -223,19 +228,16 @@ impl Allotment {
         })
     }
 
-    /// The tail and the need of a service with some of its calls.
-    fn of_service(&self, w: &System<'_>, service: usize, calls: &[Awaited]) -> (f64, Need) {
+    /// The need of a service with some of its calls. A timeout has to outlast all those below it.
+    fn of_service(&self, w: &System<'_>, service: usize, calls: &[Awaited]) -> Need {
         let all = |time| self.sums(calls, time).iter().sum::<f64>();
         let work = w.service_at(service).and_then(|s| own_tail(&s)).unwrap_or(0.0);
         let own = work.ceil().max(1.0);
-        (
-            work + all(|c| c.tail),
-            Need {
-                least: own + all(|c| c.need.least),
-                fair: TIGHT * own + all(|c| c.need.fair),
-                wish: USUAL * own + all(|c| c.need.wish),
-            },
-        )
+        Need {
+            least: own + all(|c| c.need.least),
+            fair: TIGHT * own + all(|c| c.need.fair),
+            wish: USUAL * own + all(|c| c.need.wish),
+        }
     }
 
     fn add_up(
@@ -252,16 +254,21 @@ impl Allotment {
         let is_known = measured.p99.is_some()
             || if inner.is_empty() { callee.service_time_p99().stated() } else { own_tail(&callee).is_some() };
         self.missing.extend((!is_known).then(|| c.latency_p99().at));
-        let each = workloads
-            .iter()
-            .filter(|id| id.is_none_or(|id| c.made_for(id)))
-            .map(|id| self.of_service(w, to, &awaited(w, to, *id)));
-        let [tail, least, fair, wish] = each.fold([0.0_f64; 4], |[a, b, c, d], (tail, need)| {
-            [a.max(tail), b.max(need.least), c.max(need.fair), d.max(need.wish)]
-        });
+        let mut longest = Need::default();
+        for id in workloads {
+            if id.is_none_or(|id| c.made_for(id)) {
+                longest = longest.max(self.of_service(w, to, &awaited(w, to, *id)));
+            }
+        }
+        let Need { least, fair, wish } = longest;
         let trip = trip(w, c, &callee);
         let is_known = is_known && inner.iter().all(|one| self.calls[one.call].is_known);
-        let (own, tail) = (&mut self.calls[call], measured.p99.unwrap_or(tail) + trip);
+        let callee_ms = match measured.p99 {
+            Some(p99) => p99,
+            None if is_known && !inner.is_empty() => rounded(callee_tail_ms(w, call), 2),
+            None => own_tail(&callee).unwrap_or(0.0),
+        };
+        let (own, tail) = (&mut self.calls[call], callee_ms + trip);
         (own.tail, own.trip, own.is_known, own.backoff) = (tail, trip.ceil(), is_known, even(tail.min(100.0), 1.0));
         own.is_last = inner.is_empty();
         let twice = |timeout: f64| 2.0 * timeout + own.backoff;
@@ -297,7 +304,7 @@ impl Allotment {
         for service in callers {
             let calls = workloads.iter().map(|id| awaited(w, service, *id)).collect_vec();
             for (calls, room) in calls.iter().zip(&rooms) {
-                let (_, all) = self.of_service(w, service, calls);
+                let all = self.of_service(w, service, calls);
                 let longest = |time| self.sums(calls, time)[1];
                 let together = Need {
                     least: longest(|c| c.need.least),
@@ -326,7 +333,7 @@ impl Allotment {
 
     fn shortfall(&self, w: &System<'_>, id: Id, entry: usize, deadline: f64) -> Option<Phrase> {
         let needed =
-            Some(self.of_service(w, entry, &awaited(w, entry, Some(&id))).1.least).filter(|ms| *ms > deadline)?;
+            Some(self.of_service(w, entry, &awaited(w, entry, Some(&id))).least).filter(|ms| *ms > deadline)?;
         let time = |one: &Awaited| one.turns.unwrap_or(1.0) * self.calls[one.call].need.least;
         let longest = |service| awaited(w, service, Some(&id)).into_iter().max_by(|a, b| time(a).total_cmp(&time(b)));
         let path: Vec<usize> =

@@ -2,9 +2,9 @@
 
 use crate::evaluation::numbers::achievable::{SlowService, percentile_for};
 use crate::evaluation::numbers::latency::objective::{Deciding, Floors, floors};
-use crate::evaluation::numbers::latency::reading::Reading;
 use crate::evaluation::rules::prelude::*;
 use crate::model::system::load::exceeds;
+use crate::model::system::timing::Reading;
 use crate::text::number::{rounded, show_number};
 
 rule!(
@@ -56,9 +56,10 @@ fn check(rule: &'static Rule, slo: &SloView<'_>, out: &mut Out<'_>) {
             Doubt::Shape => "the times are lognormal through their stated percentiles",
             Doubt::None | Doubt::Defaults => "the round trips are as long as their defaults",
         };
-        let text = phrase!("{}: {}", miss(&slow, doubt, objective, threshold), slow.cause(w));
         // The time is a lower bound, so the threshold needs some room above it.
         let room = rounded_up(1.5 * slow.ms);
+        let slow = if doubt == Doubt::Shape { slow } else { slow.beyond(threshold) };
+        let text = phrase!("{}: {}", miss(&slow, doubt, objective, threshold), slow.cause(w));
         faster(finding.about(text).fields(["threshold"]).condition(condition), w, &slow).set(
             0,
             format!("raise the threshold to {room}"),
@@ -91,6 +92,8 @@ fn miss(slow: &Deciding, doubt: Doubt, objective: f64, threshold: f64) -> Phrase
     if doubt == Doubt::Shape {
         let (level, time) = (show_number(100.0 * objective), show_ms(rounded(slow.ms, 2)));
         phrase!("the p{level} of a request is about {time}, but the threshold is {threshold}")
+    } else if slow.is_median {
+        phrase!("the median request{from} takes at least {time}, but the threshold is {threshold}")
     } else if slow.share >= 1.0 - 1e-9 {
         phrase!("requests{from} take at least {time}, but the threshold is {threshold}")
     } else {

@@ -14,7 +14,7 @@ pub(super) fn paced(finding: Finding, s: &ServiceView<'_>, capacity: f64) -> Fin
     let consumed =
         w.queues().find(|q| q.is_durable() && q.worker().zip(call.caller()).is_some_and(|(a, b)| a.at == b.at));
     let (Some(q), Some(own)) = (consumed, call.admitted_peak()) else { return finding };
-    let Some(messages) = call.caller().and_then(|caller| Some(caller.admitted()?.peak)) else { return finding };
+    let Some(messages) = call.caller().and_then(|caller| caller.processed_peak()) else { return finding };
     let spare = PACED * capacity - (all.peak - own);
     let rate = rounded(spare * messages / own, 2);
     // Consumers below the mean rate would never catch up.

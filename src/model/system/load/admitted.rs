@@ -201,6 +201,9 @@ impl Admitted {
         // Each stated rate changes what the queues behind it get.
         for _ in 0..=w.stated().queue().len() {
             own.update(w);
+            if own.level_by_threads(w) {
+                own.update(w);
+            }
             if !own.match_stated_rates(w) {
                 break;
             }
@@ -216,6 +219,26 @@ impl Admitted {
         if w.graph.cycle.is_empty() {
             self.loads = Loads::new(w, &self.routes, &self.places, &[]);
         }
+    }
+
+    /// Consumers that keep up with the mean send no more than their threads allow, and the queue holds the rest of a peak.
+    /// Any others need more threads, so the parts behind them get the whole load. Returns whether that lowers a load.
+    fn level_by_threads(&mut self, w: &System<'_>) -> bool {
+        let mut has_changed = false;
+        for q in w.queues().filter(|q| !q.is_awaited()) {
+            let Some(part) = q.worker().and_then(|worker| w.network().part(&worker.at)) else { continue };
+            let Some(load) = self.loads.parts.get(part).map(|passed| &passed.admitted) else { continue };
+            if self.places.parts[part].behind.is_some() || !exceeds(load.peak, load.average) {
+                continue;
+            }
+            if let Some(found) = q.most_thread_rate()
+                && (load.average..load.peak).contains(&found.per_s)
+            {
+                self.places.parts[part].behind = Some(Ceiling::of_throughput(found));
+                has_changed = true;
+            }
+        }
+        has_changed
     }
 
     /// Makes each queue get its stated `rate_in`. If its senders have more, only a part of their requests send a message.
@@ -325,6 +348,13 @@ impl<'a> ServiceView<'a> {
     /// The load that it has to process.
     pub(crate) fn admitted(&self) -> Option<&'a Load> {
         positive(&self.loads()?.admitted)
+    }
+
+    /// The part of that peak which it processes at once: the threads of a consumer can leave the rest in its queue.
+    pub(crate) fn processed_peak(&self) -> Option<f64> {
+        let w = self.system();
+        let place = w.admitted().places.parts.get(w.network().part(&self.at)?)?;
+        Some(self.admitted()?.peak.min(place.behind.as_ref().map_or(f64::INFINITY, |ceiling| ceiling.most)))
     }
 }
 

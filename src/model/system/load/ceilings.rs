@@ -4,6 +4,7 @@ use super::admitted::Load;
 use super::routes::Routes;
 use super::walk::{Limits, Rates};
 use crate::collect::CollectVec;
+use crate::model::system::consumers::Throughput;
 use crate::model::system::facts::{CallView, QueueView, ServiceView};
 use crate::model::system::gates::Gate;
 use crate::model::system::{FieldRef, Provenance, System};
@@ -25,8 +26,11 @@ impl Ceiling {
     }
 
     fn of_consumers(q: &QueueView<'_>) -> Option<Self> {
-        let found = q.throughput()?;
-        Some(Self { least: found.per_s, most: found.per_s, open: None, trace: found.trace })
+        q.throughput().map(Self::of_throughput)
+    }
+
+    pub fn of_throughput(found: Throughput) -> Self {
+        Self { least: found.per_s, most: found.per_s, open: None, trace: found.trace }
     }
 }
 
@@ -36,7 +40,7 @@ pub(super) struct Place {
     /// A queue of requests in front of a service.
     pub ahead: Option<Ceiling>,
     pub own: Vec<Ceiling>,
-    /// The consumers of a queue.
+    /// The consumers of a queue, or the threads of a consumer.
     pub behind: Option<Ceiling>,
     /// For an edge, the field without which the hits of its cache are not known.
     pub uncounted: Option<FieldRef>,

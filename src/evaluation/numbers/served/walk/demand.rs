@@ -41,12 +41,18 @@ pub(crate) struct Demand {
 
 fn unlimited_walk<'a>(model: &'a Model, state: &'a State, rates: Rates) -> Walk<'a> {
     let load = if let Rates::Peak(load) = rates { load } else { 1.0 };
-    let mut walk = Walk { unlimited: Some(rates), ..Walk::new(model, state, load, None, Overload::Queues) };
-    let count = model.parts.len();
-    walk.out = Served { admitted: vec![0.0; count], good: vec![1.0; count], ..Served::default() };
-    walk.send_load();
-    walk.return_responses();
-    walk
+    Walk { unlimited: Some(rates), ..Walk::new(model, state, load, None, Overload::Queues) }.once()
+}
+
+/// For each source and part, the time by which a walk without a failure falls short of the path, ms.
+pub(in crate::evaluation::numbers::served) fn shortfalls(model: &Model) -> Vec<Vec<f64>> {
+    let state = State { conditions: vec![HEALTHY; model.parts.len()], ..State::default() };
+    let walk = Walk {
+        unlimited: Some(Rates::Mean),
+        shortfalls_ms: Some(vec![vec![0.0; model.parts.len()]; model.sources.len()]),
+        ..Walk::new(model, &state, 1.0, None, Overload::Queues)
+    };
+    walk.once().shortfalls_ms.unwrap_or_default()
 }
 
 /// For each part, the mean wait for its calls without a failure, ms.
@@ -103,6 +109,14 @@ fn kept_running(model: &Model, state: &State) -> State {
 }
 
 impl Walk<'_> {
+    fn once(mut self) -> Self {
+        let count = self.model.parts.len();
+        self.out = Served { admitted: vec![0.0; count], good: vec![1.0; count], ..Served::default() };
+        self.send_load();
+        self.return_responses();
+        self
+    }
+
     pub(super) fn admit_all(&mut self, i: usize, rates: &load::Rates) {
         let offered = rates.at(i);
         let (part, mut share) = (&self.model.parts[i], 1.0);

@@ -7,7 +7,7 @@ mod demand;
 mod responses;
 
 pub(crate) use demand::Demand;
-pub(super) use demand::{Rates, demand, usual_waits};
+pub(super) use demand::{Rates, demand, shortfalls, usual_waits};
 
 use super::Served;
 use super::gate::{FarCalls, Gate, GateKind, Passage, Traffic, Unit};
@@ -80,6 +80,8 @@ struct Walk<'a> {
     attempts: Vec<Vec<f64>>,
     /// By source, the mean attempts of its clients.
     client_attempts: Vec<f64>,
+    /// By source and part, in the one walk that measures them for all others.
+    shortfalls_ms: Option<Vec<Vec<f64>>>,
     /// The first pool that was too small; callees come before their callers.
     first_full: Option<Limit>,
     out: Served,
@@ -130,6 +132,7 @@ impl<'a> Walk<'a> {
             replies: vec![vec![Reply::default(); parts]; sources],
             attempts: vec![vec![1.0; edges]; sources],
             client_attempts: vec![1.0; sources],
+            shortfalls_ms: None,
             first_full: None,
             out: Served::default(),
         }
@@ -323,7 +326,11 @@ impl<'a> Walk<'a> {
         let waiting = waiting
             .filter(|(station, _)| station.stall.share > 0.0 && !station.stall.is_random && self.healthy.is_some());
         let by_time = part.in_flight.zip(waiting).map(|(most, (station, left))| 1000.0 * most * left / station.held_ms);
-        let capacity = part.capacity.map(|capacity| capacity * speed).into_iter().chain(by_time).reduce(f64::min);
+        // Threads that cannot keep up with the mean are a limit of their own, which must not hide those behind it.
+        let by_threads = consumer.and_then(|consumer| self.model.parts[consumer].by_threads);
+        let levelling = by_threads.filter(|per_s| *per_s >= offered * part.mean_share && part.mean_share < 1.0);
+        let rates = part.capacity.into_iter().chain(levelling).map(|per_s| per_s * speed);
+        let capacity = rates.chain(by_time).reduce(f64::min);
         if let Some(capacity) = capacity.filter(|_| offered > 0.0) {
             self.stations[i].processed = (capacity / offered).min(1.0);
         }

@@ -4,10 +4,11 @@ use super::{NEGLIGIBLE, Walk};
 use crate::evaluation::numbers::served::gate::{Gate, Traffic};
 use crate::evaluation::numbers::served::model::Part;
 use crate::evaluation::numbers::served::policy::{Called, Policy};
-use crate::evaluation::numbers::served::reply::{Reply, Stall, beyond_percentiles, either, least_mean};
+use crate::evaluation::numbers::served::reply::{Reply, Stall, beyond_percentiles, either};
 use crate::evaluation::numbers::served::{BY_CHANCE, Backlog, Cause, FailingCall, Limit, Requests, Slowdown};
 use crate::model::system::callees::EdgeKind;
 use crate::model::system::load::{Use, exceeds};
+use crate::model::system::percentiles::least_mean;
 
 impl Walk<'_> {
     /// Returns whether a time or a number of attempts that raises the load has grown.
@@ -85,6 +86,7 @@ impl Walk<'_> {
         let (part, station, condition): (&Part, _, _) =
             (&self.model.parts[i], self.stations[i], self.state.conditions[i]);
         let (mut reply, mut has_grown, mut parallel) = (Reply::default(), false, (0.0, None));
+        let (path, mut stretch) = (&self.model.sources[source].path, 1.0_f64);
         for edge in part.edges.clone().filter(|_| condition.stop.is_none()) {
             let (link, used) = (&self.model.links[edge], self.used(source, edge));
             if used.warm > 0.0 {
@@ -92,6 +94,8 @@ impl Walk<'_> {
                 has_grown |= grown;
                 if link.edge.kind == EdgeKind::Waits {
                     let made = used.warm.max((used.warm * part.batch.max(link.batch)).min(1.0));
+                    let limit_ms = link.policy.timeout * if link.policy.in_turn { made.max(1.0) } else { 1.0 };
+                    stretch += path.change(edge, i, called.failed, self.slowdown(link.edge.to), limit_ms);
                     let is_given_up = called.stall.good <= 0.0;
                     let called = if made < 1.0 || is_given_up { called.stalled_throughout() } else { called };
                     reply.add_call(
@@ -101,7 +105,6 @@ impl Walk<'_> {
                         link.policy.is_optional,
                         link.policy.in_turn,
                     );
-                    reply.add_stall(self.model.sources[source].stragglers(link.edge.call, edge, &called), false);
                     let own_ms = if made < 1.0 && called.stall.share <= 0.0 { 0.0 } else { called.ms * made.min(1.0) };
                     let own_ms = Some(own_ms).filter(|_| !link.policy.in_turn);
                     parallel = (
@@ -115,6 +118,14 @@ impl Walk<'_> {
         if let (longest, Some(stalling)) = parallel {
             reply.ms -= reply.stall.share * f64::min(longest - stalling, reply.stall.ms);
         }
+        let shortfall_ms = match &mut self.shortfalls_ms {
+            Some(found) => {
+                found[source][i] = path.shortfall_ms(i, reply.held_ms());
+                found[source][i]
+            }
+            None => path.shortfalls_ms[i],
+        };
+        reply.ms += shortfall_ms * stretch.max(0.0) * (1.0 - reply.failed);
         let own_ms = self.model.sources[source].work_ms.filter(|_| self.model.sources[source].entry == i);
         let (slowdown, work_ms) = (self.slowdown(i), own_ms.unwrap_or(part.work_ms) * self.slowdown(i));
         self.stations[i].calls_ms = station.calls_ms.max(reply.held_ms());

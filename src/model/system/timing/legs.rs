@@ -2,11 +2,14 @@
 
 use foldhash::HashMap;
 
+use super::commit::write_route;
 use super::reading::Reading;
-use super::write_route;
-use crate::evaluation::numbers::distance::between;
-use crate::evaluation::numbers::prelude::*;
+use crate::collect::CollectVec;
+use crate::model::brief::{ReadPath, Scheme};
+use crate::model::system::distance::between;
+use crate::model::system::facts::{DatasetView, OperationView, ServiceView, WorkloadView, region_of};
 use crate::model::system::loss::{Part, is_zone_up};
+use crate::model::system::{Input, Known, Provenance, Shown, System};
 
 /// Defaults up to this size are those of one region, ms.
 const NEARBY_MS: f64 = 3.0;

@@ -1,19 +1,29 @@
 //! The time of a request at each service and region, from the leaves of the call graph up to its entry.
-//!
-//! Objectives, deadlines, timeouts and threads all take their times from here.
 
 use super::legs::{Inputs, Leg, Legs};
 use super::reading::{Reading, Shape};
-use crate::evaluation::numbers::prelude::*;
-use crate::evaluation::numbers::served::Slowdown;
+use super::usual::{UsualTime, UsualWait};
+use crate::collect::{CollectVec, OptionalList};
 use crate::formulas::tail::Distribution;
-use crate::model::system::facts::answers_without;
+use crate::model::brief::{Fraction, Id, Or, Scheme, ServiceRole, Span};
+use crate::model::system::facts::{CallView, DatasetView, ServiceView, WorkloadView, answers_without};
+use crate::model::system::flow::Flow;
 use crate::model::system::load::exceeds;
 use crate::model::system::loss::Part;
 use crate::model::system::percentiles::Percentiles;
+use crate::model::system::{FieldRef, Known, System};
 
 /// The tail of a store whose times are not stated, ms.
 const STORE_TAIL_MS: f64 = 10.0;
+
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub(crate) enum Slowdown {
+    /// Work takes this many times as long.
+    Factor(f64),
+    /// Each response is late by so many ms.
+    Delay(f64),
+    Hang,
+}
 
 /// The lost places and the slow parts under which requests are timed.
 #[derive(Debug, Default)]
@@ -23,7 +33,7 @@ pub(crate) struct Scenario {
 }
 
 /// The peak without a failure.
-pub(crate) static USUAL: Scenario = Scenario { lost: Vec::new(), slow: Vec::new() };
+pub(crate) static HEALTHY: Scenario = Scenario { lost: Vec::new(), slow: Vec::new() };
 
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(crate) enum Target {
@@ -44,9 +54,13 @@ pub(crate) struct Wait {
     pub count: f64,
     pub in_turn: bool,
     pub trip_ms: f64,
+    /// Whether that round trip leaves the region.
+    pub is_remote: bool,
     /// The time of one, with its round trip, and that of all of them.
     pub one: Distribution,
     pub all: Distribution,
+    /// Only in the usual reading.
+    pub usual: UsualWait,
 }
 
 /// A service by its number, and one of its regions.
@@ -63,13 +77,20 @@ pub(crate) struct Site {
     /// Its service time, or all its time if it waits for nothing.
     pub own: Distribution,
     pub waits: Vec<Wait>,
+    /// Only in the usual reading.
+    pub usual: UsualTime,
+    /// In that reading, where only some requests make a call: its time with the mean of such calls in their place. The
+    /// median of `time` would hide them, or jump.
+    pub(super) typical: Option<Distribution>,
 }
 
 /// The calculation for one workload in one reading.
 pub(crate) struct Path<'a> {
-    w: &'a System<'a>,
+    pub(super) w: &'a System<'a>,
     /// `None` for the messages of a queue that no workload feeds.
     workload: Option<(usize, WorkloadView<'a>)>,
+    /// Whether that workload stands for all which make the same calls.
+    is_of_flow: bool,
     pub reading: Reading,
     scenario: &'a Scenario,
     legs: Legs<'a>,
@@ -86,50 +107,62 @@ impl<'a> Path<'a> {
         let w = x.system();
         let place = w.stated().workload().get_index_of(x.id)?;
         let entry = w.graph.reach[place].entry?;
-        Some((Self::from(w, Some(place), &[entry], reading, scenario)?, entry))
-    }
-
-    /// The same from any services, for a workload by its place in the file.
-    pub fn from(
-        w: &'a System<'a>,
-        workload: Option<usize>,
-        starts: &[usize],
-        reading: Reading,
-        scenario: &'a Scenario,
-    ) -> Option<Self> {
         if !w.graph.cycle.is_empty() {
             return None;
         }
-        let count = w.graph.services.len();
-        let mut path = Self {
+        let mut path = Self::new(w, Some(place), reading, scenario);
+        path.time_from(&[entry]);
+        Some((path, entry))
+    }
+
+    /// All services that the workloads of a flow reach, also behind a queue.
+    pub fn of_flow(w: &'a System<'a>, flow: &Flow, reading: Reading) -> Self {
+        // The workload with the fewest writes waits for no commit that the others lack.
+        let writes = |place: &usize| {
+            let x = w.workloads().nth(*place);
+            x.and_then(|x| x.mix_writes().value).map_or(0.0, Fraction::get)
+        };
+        let quickest = flow.workloads.iter().copied().min_by(|a, b| writes(a).total_cmp(&writes(b)));
+        let mut path = Self { is_of_flow: true, ..Self::new(w, quickest, reading, &HEALTHY) };
+        let reached = (0..w.graph.services.len()).filter(|service| flow.reaches(*service)).collect_vec();
+        path.time_from(&reached);
+        path
+    }
+
+    fn new(w: &'a System<'a>, workload: Option<usize>, reading: Reading, scenario: &'a Scenario) -> Self {
+        Self {
             w,
             workload: workload.and_then(|place| Some((place, w.workloads().nth(place)?))),
+            is_of_flow: false,
             reading,
             scenario,
             legs: Legs::new(w, reading, &scenario.lost),
-            sites: vec![Vec::new(); count],
+            sites: vec![Vec::new(); w.graph.services.len()],
             lacks_tail: false,
             lacks_order: false,
-        };
-        let mut is_needed = vec![false; count];
+        }
+    }
+
+    fn time_from(&mut self, starts: &[usize]) {
+        let w = self.w;
+        let mut is_needed = vec![false; w.graph.services.len()];
         for start in starts {
             is_needed[*start] = true;
         }
         // Callers come first in the links, so one pass finds the services that are waited for.
         let mut order = starts.to_vec();
         for link in &w.graph.links {
-            if is_needed[link.from] && path.calls(link.call).is_some() && !path.ends_at(link.from) {
+            if is_needed[link.from] && self.calls(link.call).is_some() && !self.ends_at(link.from) {
                 is_needed[link.to] = true;
                 order.push(link.to);
             }
         }
         // The last mention of a service lies behind those of its callers.
         for service in order.into_iter().rev() {
-            if path.sites[service].is_empty() {
-                path.sites[service] = path.time_service(service);
+            if self.sites[service].is_empty() {
+                self.sites[service] = self.time_service(service);
             }
         }
-        Some(path)
     }
 
     pub fn inputs(&mut self) -> &mut Inputs {
@@ -138,6 +171,16 @@ impl<'a> Path<'a> {
 
     pub fn site(&self, id: SiteId) -> &Site {
         &self.sites[id.service][id.place].1
+    }
+
+    /// Whether the service of a site states the tail of its latency.
+    pub fn is_measured(&self, id: SiteId) -> bool {
+        self.w.service_at(id.service).is_some_and(|s| s.latency().has_tail())
+    }
+
+    /// One for each region of a service; none if no request waits for it.
+    pub fn sites_of(&self, service: usize) -> impl ExactSizeIterator<Item = &Site> {
+        self.sites[service].iter().map(|(_, site)| site)
     }
 
     /// The waits for a call, one for each region of its caller.
@@ -223,9 +266,13 @@ impl<'a> Path<'a> {
                 Some(own) => {
                     let mut waits = self.waits_for_calls(&s, number, region, is_placed);
                     waits.extend(self.waits_for_stores(&s, region, is_placed));
-                    self.site_of(stated, &measured, own, waits)
+                    if self.reading.shape == Shape::Usual {
+                        self.usual_site(&s, own, waits)
+                    } else {
+                        self.site_of(&s, &measured, own, waits)
+                    }
                 }
-                None => Site { time: measured.clone(), own: measured.clone(), waits: Vec::new() },
+                None => Site::new(measured.clone(), measured.clone(), Vec::new()),
             };
             site.slow_down(self.slowdown(&s));
             sites.push((region, site));
@@ -238,8 +285,14 @@ impl<'a> Path<'a> {
     }
 
     /// A stated latency includes the steps of its service, so the longer of the two counts.
-    fn site_of(&self, stated: Percentiles, measured: &Distribution, own: &Distribution, waits: Vec<Wait>) -> Site {
-        let steps = self.combined(own, &waits);
+    fn site_of(&self, s: &ServiceView<'_>, measured: &Distribution, own: &Distribution, waits: Vec<Wait>) -> Site {
+        let stated = s.latency();
+        // The service time of a consumer is that of the whole job, with its calls.
+        let steps = if s.is_consumer() {
+            own.at_least(&self.combined(&Distribution::default(), &waits))
+        } else {
+            self.combined(own, &waits)
+        };
         let time = if stated.is_empty() || self.reading.is_upper_bound() {
             steps.clone()
         } else if stated.has_tail() && self.reading.shape != Shape::Least {
@@ -249,15 +302,14 @@ impl<'a> Path<'a> {
             measured.at_least(&steps)
         };
         let own = if waits.is_empty() { time.clone() } else { own.clone() };
-        Site { time, own, waits }
+        Site::new(time, own, waits)
     }
 
     fn own_time(&mut self, s: &ServiceView<'a>) -> Distribution {
-        let mut mean = None;
         if let Some(busy) = s.busy_time() {
             self.inputs().stated.mention_all(&busy.trace);
-            mean = Some(self.time_at_entry(s).unwrap_or(busy.ms));
         }
+        let mean = self.mean_work(s);
         let ms = |known: Known<Span>| known.value.map(Span::get).filter(|ms| *ms > 0.0);
         let mut own = Percentiles { p50: ms(s.service_time_p50()).or(mean), p99: ms(s.service_time_p99()), p999: None };
         let has_calls = self.w.calls_from(s.id).next().is_some();
@@ -282,18 +334,25 @@ impl<'a> Path<'a> {
         self.reading.times(own)
     }
 
-    /// The service time that this workload states for its entry, unless that service states one.
-    fn time_at_entry(&self, s: &ServiceView<'_>) -> Option<f64> {
+    /// The workload, if it enters at a service.
+    fn entering(&self, s: &ServiceView<'_>) -> Option<&WorkloadView<'a>> {
         let (_, x) = self.workload.as_ref()?;
         let is_entry = x.stated().entry_service().as_ref().is_some_and(|entry| entry.id == *s.id);
-        if is_entry && !s.service_time_mean().stated() { x.service_time_mean().value.map(Span::get) } else { None }
+        if is_entry && !self.is_of_flow { Some(x) } else { None }
+    }
+
+    /// The mean service time: that which the workload states for its entry, unless that service states one.
+    pub(super) fn mean_work(&self, s: &ServiceView<'_>) -> Option<f64> {
+        let busy = s.busy_time()?;
+        match self.entering(s).and_then(|x| x.service_time_mean().value) {
+            Some(own) if !s.service_time_mean().stated() => Some(own.get()),
+            _ => Some(busy.ms),
+        }
     }
 
     /// The parallel calls that the workload states for its entry.
     fn fan_out(&self, s: &ServiceView<'_>) -> Option<f64> {
-        let (_, x) = self.workload.as_ref()?;
-        let is_entry = x.stated().entry_service().as_ref().is_some_and(|entry| entry.id == *s.id);
-        x.stated().fan_out().filter(|width| is_entry && *width > 1).map(|width| width as f64)
+        self.entering(s)?.stated().fan_out().filter(|width| *width > 1).map(|width| width as f64)
     }
 
     fn waits_for_calls(&mut self, s: &ServiceView<'a>, number: usize, region: &'a str, is_placed: bool) -> Vec<Wait> {
@@ -305,11 +364,7 @@ impl<'a> Path<'a> {
             let Some((_, to)) = self.w.graph.ends[*call_number] else { continue };
             let Some((site, trip_ms)) = self.nearest(Some(region), to, is_placed) else { continue };
             let fan_out = self.fan_out(s).filter(|width| *width >= made.floor());
-            let stated = match *call.stated().parallel() {
-                Some(parallel) => Some(!parallel),
-                None if fan_out.is_some() => Some(false),
-                None => self.w.is_called_in_turn(call.at).then_some(true),
-            };
+            let stated = call.stated_in_turn().or(fan_out.map(|_| false));
             self.inputs().stated.mention(call.parallel());
             let in_turn = stated.unwrap_or(self.reading.in_turn && !is_measured);
             if stated.is_none() && !is_measured && (*made >= 2.0 || calls.len() > 1) {
@@ -331,8 +386,10 @@ impl<'a> Path<'a> {
             {
                 self.note_missing_tail(s.at);
             }
+            let is_remote = self.sites[to][site.place].0 != region;
             let site = if call.has_own_latency() { None } else { Some(site) };
-            waits.push(Wait { target: Target::Call { call: *call_number, site }, count, in_turn, trip_ms, one, all });
+            let target = Target::Call { call: *call_number, site };
+            waits.push(Wait { target, count, in_turn, trip_ms, is_remote, one, all, usual: UsualWait::default() });
         }
         waits
     }
@@ -355,11 +412,10 @@ impl<'a> Path<'a> {
         if let Some(delay) = hedging_delay(call, &time, self.reading) {
             time = time.quicker(&time.delayed(delay));
         }
-        // A caller that answers without the call waits for it only until its timeout. Any other request fails then.
-        match call.stated().timeout() {
-            Some(Or::A(timeout)) if self.w.stated().call().get(call.id).is_some_and(answers_without) => {
-                time.capped(timeout.get())
-            }
+        // A timeout frees the thread. For an objective it ends only an optional call, because any other request fails then.
+        let is_optional = self.w.stated().call().get(call.id).is_some_and(answers_without);
+        match call.stated_timeout_ms() {
+            Some(timeout) if is_optional || self.reading.shape == Shape::Usual => time.capped(timeout),
             _ => time,
         }
     }
@@ -402,13 +458,15 @@ impl<'a> Path<'a> {
             };
             let read_ms = counted(read);
             let write = write.map(|(share, leg)| (share.min(1.0), counted(leg)));
+            let tail_ms = if self.reading.is_upper_bound() { self.store_tail(s, &d) } else { 0.0 };
             let fixed = |target, count: f64, in_turn, ms| {
                 let one = Distribution::constant(ms);
-                Wait { target, count, in_turn, trip_ms: ms, all: one.for_share(count), one }
+                let all = self.all_calls(&one, count, in_turn);
+                Wait { target, count, in_turn, trip_ms: ms, is_remote: true, one, all, usual: UsualWait::default() }
             };
             if self.reading.is_upper_bound() {
                 // The p99 of a round trip defaults to twice its median.
-                let ms = read_ms.max(write.map_or(0.0, |(_, ms)| 2.0 * ms)) + self.store_tail(s, &d);
+                let ms = read_ms.max(write.map_or(0.0, |(_, ms)| 2.0 * ms)) + tail_ms;
                 waits.push(fixed(Target::Read(*d.id), 1.0, true, ms));
                 continue;
             }
@@ -431,7 +489,7 @@ impl<'a> Path<'a> {
     }
 
     /// The own time of a service with its waits: those in turn add up, and the slowest of the others counts.
-    fn combined(&self, own: &Distribution, waits: &[Wait]) -> Distribution {
+    pub(super) fn combined(&self, own: &Distribution, waits: &[Wait]) -> Distribution {
         let reading = self.reading;
         // Calls that only some requests make can exclude each other, so a lower bound counts one of them at a time.
         let is_apart = |wait: &Wait| reading.shape == Shape::Least && wait.count < 1.0;
@@ -453,6 +511,10 @@ impl<'a> Path<'a> {
 }
 
 impl Site {
+    pub(super) fn new(time: Distribution, own: Distribution, waits: Vec<Wait>) -> Self {
+        Self { time, own, waits, usual: UsualTime::default(), typical: None }
+    }
+
     fn slow_down(&mut self, how: Option<Slowdown>) {
         if how.is_some() {
             self.time = slowed(&self.time, how);
@@ -478,7 +540,7 @@ fn hedging_delay(call: &CallView<'_>, time: &Distribution, reading: Reading) -> 
         Or::A(delay) => (delay.get(), time.share_above(delay.get())),
         Or::B(percentile) => (time.percentile(percentile.0 / 100.0), 1.0 - percentile.0 / 100.0),
     };
-    let is_limited = matches!(hedge.budget, Some(Or::A(budget)) if exceeds(share, budget.base()));
+    let is_limited = matches!(hedge.budget, Some(Or::A(budget)) if exceeds(share, budget.get()));
     // A budget that is too small still helps some calls, which a lower bound has to allow for.
     (!is_limited || reading.shape == Shape::Least).then_some(delay)
 }

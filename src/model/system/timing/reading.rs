@@ -1,7 +1,7 @@
-//! The readings of the times that a brief states: two bounds for verdicts, and the two ends of an estimate.
+//! The readings of the times that a brief states: two bounds for verdicts, the two ends of an estimate, and the usual time.
 
-use crate::evaluation::numbers::distance::RoundTrip;
 use crate::formulas::tail::{Distribution, Point};
+use crate::model::system::distance::RoundTrip;
 use crate::model::system::percentiles::Percentiles;
 
 /// A p99 that is not stated is at most this many times the median, and a default at most as many times too short.
@@ -15,6 +15,8 @@ pub(crate) enum Shape {
     Short,
     /// The same, but such a time has the longest plausible tail.
     Long,
+    /// Like `Short`, for one time that stands for all requests: a call that only some make counts with its share.
+    Usual,
     /// Each time is as long as its next stated percentile, and has no bound beyond the last. Different calls are slow
     /// together. The share is that of the requests for which a bound is wanted.
     Most(f64),
@@ -36,6 +38,8 @@ impl Reading {
     pub const LEAST_IN_TURN: Self = Self { in_turn: true, ..Self::LEAST };
     pub const SHORT: Self = Self { shape: Shape::Short, ..Self::LEAST };
     pub const LONG: Self = Self { shape: Shape::Long, ..Self::LEAST_IN_TURN };
+    /// The time for which a request holds a thread, from stated values alone.
+    pub const USUAL: Self = Self { shape: Shape::Usual, ..Self::PROVEN };
 
     pub fn most(level: f64, defaults: f64) -> Self {
         Self { shape: Shape::Most(level), in_turn: true, defaults }
@@ -59,11 +63,11 @@ impl Reading {
             (_, Some(p50), Some(_)) => Distribution::lognormal(p50, p99_of(stated, p50), stated.p999),
             (_, Some(p50), None) if is_long => Distribution::lognormal(p50, PLAUSIBLE * p50, None),
             (_, Some(p50), None) => Distribution::constant(p50),
+            (Shape::Usual, None, _) | (_, None, None) => Distribution::default(),
             (_, None, Some(tail)) => {
                 let spread = Distribution::lognormal(tail / PLAUSIBLE, tail, stated.p99.and(stated.p999));
                 if is_long { spread.at_least(&Distribution::constant(tail)) } else { spread }
             }
-            (_, None, None) => Distribution::default(),
         }
     }
 
