@@ -40,13 +40,30 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             let (longer, why) = Some(suggested(w, &c))
                 .filter(|(own, _)| own.get() >= p99 + rtt)
                 .unwrap_or_else(|| (rounded_up(p99 + rtt), "the p99 of the callee plus a round trip".into()));
-            finding
+            let mut finding = finding
                 .says(text)
                 .fields(["timeout"])
                 .because(c.latency_p99().at)
-                .condition(format!("the timeout is below {}", show_ms(p99 + rtt)))
-                .set(0, format!("raise the timeout to {longer} ({why})"), "timeout", longer.to_string())
-                .advise("reduce the tail latency of the callee, or hedge reads at its p95 with a budget")
+                .condition(format!("the timeout is below {}", show_ms(p99 + rtt)));
+            // The short timeout of an optional call is what keeps its caller within a latency objective.
+            if !soft || !outlasts_objective(&c, longer.get()) {
+                finding =
+                    finding.set(0, format!("raise the timeout to {longer} ({why})"), "timeout", longer.to_string());
+            }
+            finding.advise("reduce the tail latency of the callee, or hedge reads at its p95 with a budget")
         });
     }
+}
+
+/// Whether a time exceeds the latency objective of a workload that makes a call.
+fn outlasts_objective(c: &CallView<'_>, ms: f64) -> bool {
+    let (w, Some(caller)) = (c.system(), c.caller()) else { return false };
+    for slo in w.slos().filter(|slo| *slo.stated().sli() == Some(Sli::Latency)) {
+        let (Some(workload), Some(threshold)) = (slo.stated().workload(), slo.stated().threshold()) else { continue };
+        let Some(place) = w.stated().workload().get_index_of(&workload.id) else { continue };
+        if ms > threshold.get() && c.made_for(&workload.id) && w.graph.reaches(place, caller.id) {
+            return true;
+        }
+    }
+    false
 }

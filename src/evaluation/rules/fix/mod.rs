@@ -153,9 +153,10 @@ impl Touches {
 impl Fix {
     /// The description with the kind of change.
     pub fn says(&self) -> String {
+        // Edits that take an effort are carried out, and not only stated.
         match self.effort() {
-            Some(effort) if self.touches == Touches::Design => effort.added_to(&Phrase::from(&self.text)).into_string(),
-            _ => format!("{}{}", self.text, self.touches.says()),
+            Some(effort) => effort.added_to(&Phrase::from(&self.text)).into_string(),
+            None => format!("{}{}", self.text, self.touches.says()),
         }
     }
 

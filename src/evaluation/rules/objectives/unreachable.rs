@@ -173,8 +173,5 @@ fn replace_provider(w: &System<'_>, provider: &ServiceView<'_>, enough: bool, mu
             .at_price("this works only if the response does not depend on that call")
             .weakening();
     }
-    finding.advise(phrase!(
-        "agree on a higher SLA with {}, add a second provider, or respond without it while it is down",
-        provider.id
-    ))
+    finding.advise(phrase!("agree on a higher SLA with {}", provider.id)).advise("add a second provider")
 }

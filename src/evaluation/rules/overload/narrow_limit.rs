@@ -85,9 +85,10 @@ fn compare(
             per_s(share * each * instances)
         );
         let raised = raised.ceil() as i64;
+        let each = if instances > 1.0 { " on each instance" } else { "" };
         finding
             .about(text)
-            .set(0, format!("allow {raised} requests in flight"), gate.at.field, raised)
+            .set(0, format!("allow {raised} requests in flight{each}"), gate.at.field, raised)
             .advise("shorten the requests, or add instances")
     });
     true

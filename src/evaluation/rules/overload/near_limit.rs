@@ -350,7 +350,9 @@ fn check(rule: &'static Rule, l: &LimitView<'_>, out: &mut Out<'_>) {
         }
         // One thread is a design: a machine for each job, or work that must not run in parallel.
         if limit == 1.0 && *l.stated().kind() == Some(ResourceLimitKind::Threads) {
-            return finding.advise("add instances, or shorten the work");
+            // A number of instances is tried on the whole brief, and advice must not bring it back if it does harm.
+            let has_number = finding.fixes.iter().any(|fix| !fix.edits.is_empty());
+            return finding.advise(if has_number { "shorten the work" } else { "add instances, or shorten the work" });
         }
         let (per_day, need) = ((86_400.0 * need * HEADROOM).round(), (need * HEADROOM).ceil());
         // The limit also has to suffice after a tolerated loss.
@@ -372,6 +374,8 @@ fn check(rule: &'static Rule, l: &LimitView<'_>, out: &mut Out<'_>) {
             l.stated().service().as_ref().and_then(|id| l.system().service(id)).is_some_and(|s| s.only_consumes());
         finding.set(1, words, "limit", value).advise(if is_consumer {
             "raise it together with the limits of its callees, or accept the backlog"
+        } else if *l.stated().kind() == Some(ResourceLimitKind::Threads) {
+            "add threads together with the limits of its callees, or shorten the requests"
         } else {
             "split the fleet into cells, each with its own limit"
         })
