@@ -7,16 +7,16 @@ use super::{assert_has, assert_near, capacity, finding};
 use crate::served::json;
 
 /// One run of a minute.
-fn simulated(brief: &str, fault: &str) -> Measured {
+pub(super) fn simulated(brief: &str, fault: &str) -> Measured {
     let brief = dsbench::brief::read(brief).unwrap();
     let w = System::new(&brief);
     let options = Options { duration_ms: Some(60_000.0), seeds: 1, threads: 1, ..Options::default() };
     simulate(&w, &Fault::parse(&w, fault).unwrap(), &options, &Control::NONE).unwrap().runs.remove(0)
 }
 
-const NO_FAULT: &str = "load,factor=1.01";
+pub(super) const NO_FAULT: &str = "load,factor=1.01";
 
-fn threads(service: &str, count: u32) -> String {
+pub(super) fn threads(service: &str, count: u32) -> String {
     format!(
         "limit.{service} = {{ service = '{service}', kind = 'threads', scope = 'instance', limit = {count}, waits = true }}\n"
     )

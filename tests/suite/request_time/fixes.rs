@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use super::{assert_has, document, finding};
+use crate::cli_support::Sandbox;
 
 #[track_caller]
 fn fixes(brief: &str, rule: &str) -> Vec<Value> {
@@ -97,6 +98,56 @@ fn a_fix_prints_what_it_costs_a_check_and_is_not_offered_if_it_breaks_one() {
     let priced = "run 8 instances of web; then the check `licences` is at 80% of its limit (now 40%)";
     assert_eq!(text(&fixes(&with_budget(10), "OVL-09")[0]), priced);
     assert_eq!(values(&with_budget(6), "OVL-09", "replicas"), Vec::<Value>::new());
+}
+
+#[test]
+fn advice_does_not_bring_back_instances_that_a_quota_forbids() {
+    let runners = |quota: u32| {
+        format!(
+            "schema = 7
+            workload.jobs = {{ entry_service = 'vm', rate_peak = '1.25/s' }}
+            service.vm = {{ max_replicas = 750, service_time = '8min' }}
+            limit.jobs = {{ service = 'vm', kind = 'threads', scope = 'instance', limit = 1, waits = true }}
+            check.quota.test = 'service.vm.max_replicas x 4 <= {quota}'"
+        )
+    };
+    assert_has(text(&fixes(&runners(9000), "OVL-09")[0]), "let vm scale to");
+    assert_eq!(fixes(&runners(3000), "OVL-09").iter().map(text).collect::<Vec<_>>(), ["shorten the work"]);
+}
+
+#[test]
+fn the_command_passes_over_a_fix_that_takes_another_limit_too_far() {
+    let brief = "schema = 7
+        region = { eu.zones = ['a'], us.zones = ['a'] }
+        topology.rtt = [{ between = ['eu/*', 'us/*'], p50 = '80ms' }]
+        workload.buy = { entry_service = 'web', rate_peak = '200/s' }
+        slo.fast = { workload = 'buy', sli = 'latency', objective = '99%', threshold = '400ms' }
+        service.web = { replicas = 4, placement = ['eu/a'], service_time = '10ms' }
+        service.db = { placement = ['us/a'], latency.p50 = '3ms' }
+        call.query = { from = 'web', to = 'db', per_request = 6, parallel = false, timeout = '500ms', attempts = 1, max_concurrency = 10 }
+        limit.threads = { service = 'web', kind = 'threads', scope = 'instance', limit = 25 }";
+    // Parallel calls come first by their effort, but more requests would then fail at the full pool.
+    assert_has(text(&fixes(brief, "SLO-17")[1]), "in parallel, or as one batch; then");
+    let sandbox = Sandbox::new();
+    sandbox.write("a.brief.toml", brief);
+    sandbox.run(&["fix", "a.brief.toml", "--rule", "SLO-17"]).ok();
+    let after = sandbox.read("a.brief.toml");
+    assert!(after.contains("parallel = false") && !after.contains("['eu/a']"), "{after}");
+}
+
+#[test]
+fn the_timeout_of_an_optional_call_is_not_raised_above_the_objective() {
+    let page = |threshold: &str| {
+        format!(
+            "schema = 7
+            workload.queries = {{ entry_service = 'front', deadline = '2s' }}
+            slo.fast = {{ workload = 'queries', sli = 'latency', objective = '99%', threshold = '{threshold}' }}
+            service = {{ front = {{}}, ads.latency = {{ p50 = '60ms', p99 = '400ms' }} }}
+            call.ads = {{ from = 'front', to = 'ads', critical = false, timeout = '100ms', attempts = 1 }}"
+        )
+    };
+    assert_eq!(values(&page("250ms"), "DDL-04", "timeout"), Vec::<Value>::new());
+    assert_eq!(values(&page("2s"), "DDL-04", "timeout").len(), 1);
 }
 
 #[test]

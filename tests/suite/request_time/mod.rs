@@ -3,6 +3,7 @@
 mod facts;
 mod fixes;
 mod sampling;
+mod threads;
 
 use serde_json::Value;
 
@@ -70,7 +71,7 @@ fn calls_in_turn_add_up_and_an_unstated_order_gives_a_range() {
     assert_eq!(promise(&in_turn, "objective/slo.fast").0, "broken");
     assert_has(
         &document(&in_turn),
-        "A request of `pages` takes about 260 ms. Its longest step, by its median: `prices` 4 x 65 ms = 260 ms.",
+        "A request of `pages` takes about 260 ms. The time goes to `prices` (4 x 65 ms = 260 ms).",
     );
 
     assert_eq!(finding(FOUR_CALLS, "SLO-17").unwrap()["waits_for"], serde_json::json!(["call.ask.parallel"]));
@@ -87,9 +88,37 @@ fn tails_that_each_fit_can_break_the_goal_together() {
     // One of four calls takes its p99 for 3.9% of the requests: 3 x 30 + 140 = 230 ms.
     assert_has(
         finding(&with(30), "SLO-17").unwrap()["text"].as_str().unwrap(),
-        "3.94% of the requests take at least 230ms",
+        "3.94% of the requests take at least 230ms, but only 1% may exceed 200ms: 4 calls to prices take 230ms in all",
     );
     assert_eq!(finding(&with(5), "SLO-17").unwrap()["proven"], false);
+}
+
+#[test]
+fn a_median_that_misses_the_goal_is_named_in_place_of_the_tail() {
+    for (latency, count, arithmetic) in [
+        ("{ p50 = '65ms', p99 = '140ms' }", 4, "260ms, but the threshold is 200ms: the calls to prices take 4 x 65ms"),
+        ("{ p50 = '5ms', p999 = '2s' }", 50, "250ms, but the threshold is 200ms: the calls to prices take 50 x 5ms"),
+        ("{ p50 = '210ms', p99 = '1s' }", 1, "210ms, but the threshold is 200ms: prices takes 210ms"),
+    ] {
+        let brief = FOUR_CALLS.replace("latency.p50 = '65ms'", &format!("latency = {latency}"));
+        let brief = brief.replace("request = 4", &format!("request = {count}")) + "call.ask.parallel = false";
+        let found = finding(&brief, "SLO-17").unwrap();
+        assert_has(found["text"].as_str().unwrap(), &format!("the median request takes at least {arithmetic}"));
+    }
+}
+
+#[test]
+fn a_rare_call_is_blamed_with_its_own_time_and_not_for_the_wait_for_another() {
+    let brief = "schema = 7
+        workload.queries = { entry_service = 'front', rate_peak = '100/s' }
+        slo.fast = { workload = 'queries', sli = 'latency', objective = '99%', threshold = '250ms' }
+        service = { front = {}, spell.latency = { p50 = '300ms', p99 = '600ms' }, ads.latency.p50 = '60ms' }
+        call.spell = { from = 'front', to = 'spell', per_request = 0.1, parallel = false, timeout = '1s', attempts = 1 }
+        call.ads = { from = 'front', to = 'ads', critical = false, parallel = true, timeout = '100ms', attempts = 1 }
+        failure.ads = { mode = 'dep_slow', scope = ['service.ads'], stance = 'tolerate_degraded' }";
+    // Only 0.1% of the requests get the p99 of that call.
+    assert_has(finding(brief, "SLO-17").unwrap()["text"].as_str().unwrap(), ": spell takes 300ms");
+    assert_has(&document(brief), "respond without `ads`, after waiting up to 100 ms for it");
 }
 
 #[test]
@@ -130,20 +159,6 @@ fn a_request_is_timed_at_the_site_that_serves_it() {
         assert_eq!(finding(&offices(&store, 4), "SLO-17"), None);
     }
     assert_eq!(finding(&offices(&database("['home/a', 'far/a']", "nearest"), 20), "SLO-17"), None);
-}
-
-#[test]
-fn threads_wait_for_the_slowest_of_many_parallel_calls() {
-    let brief = FOUR_CALLS
-        .replace("latency.p50 = '65ms'", "latency = { p50 = '200ms', p99 = '5s' }")
-        .replace("request = 4", "request = 40")
-        + "limit.threads = { service = 'web', kind = 'threads', scope = 'instance', limit = 10, waits = true }\n";
-    // 1 - 0.99^40 = 33.1% of 30 requests/s wait 5 s, and the others 200 ms, on two instances.
-    for order in ["", "call.ask.parallel = true"] {
-        assert_near(&capacity(&format!("{brief}{order}"), "service.web", "threads")["need"], 26.8, 0.02);
-    }
-    let cut = brief.replace("'10s'", "'1s'");
-    assert_near(&capacity(&cut, "service.web", "threads")["need"], 7.0, 0.02);
 }
 
 #[test]

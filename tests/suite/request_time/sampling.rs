@@ -5,6 +5,8 @@ use std::fmt::Write;
 use dsbench::numbers::derive_in;
 use dsbench::system::System;
 
+use super::capacity;
+use super::facts::threads;
 use crate::support::random::Dice;
 use crate::support::sweep::rounds;
 
@@ -119,12 +121,12 @@ impl Graph {
         sum + slowest
     }
 
-    /// The median and the p99.
-    fn sampled(&self, dice: &mut Dice) -> [f64; 2] {
+    /// The median, the p99 and the mean.
+    fn sampled(&self, dice: &mut Dice) -> [f64; 3] {
         const SAMPLES: usize = 20_000;
         let mut all: Vec<f64> = (0..SAMPLES).map(|_| self.sample(0, dice)).collect();
         all.sort_by(f64::total_cmp);
-        [all[SAMPLES / 2], all[SAMPLES * 99 / 100]]
+        [all[SAMPLES / 2], all[SAMPLES * 99 / 100], all.iter().sum::<f64>() / SAMPLES as f64]
     }
 
     /// Both ends of the median, and of the p99.
@@ -165,6 +167,19 @@ fn the_median_and_the_p99_agree_with_a_sampling() {
     for (name, errors) in ["median", "p99"].iter().zip(errors) {
         let (mean, most) = (errors.iter().sum::<f64>() / errors.len() as f64, errors.iter().fold(0.0, |a, b| b.max(a)));
         println!("{name}: the error is {:.1}% on average, and at most {:.1}%", 100.0 * mean, 100.0 * most);
+    }
+}
+
+#[test]
+fn a_thread_is_held_for_a_time_between_the_sampled_median_and_mean() {
+    for seed in 0..rounds(200, 6) {
+        let mut dice = Dice::new(7919 * u64::from(seed) + 3);
+        let graph = Graph::new(&mut dice, true);
+        let [median, _, mean] = graph.sampled(&mut dice);
+        let brief = graph.brief() + "workload.users.rate_peak = '1000/s'\n" + &threads("s0", 1_000_000);
+        let ms = capacity(&brief, "service.s0", "threads")["need"].as_f64().unwrap();
+        let holds = (1.0 - TOLERANCE) * median.min(mean) <= ms && ms <= (1.0 + TOLERANCE) * median.max(mean);
+        assert!(holds, "seed {seed}: {ms}, sampled median {median} and mean {mean}\n{brief}");
     }
 }
 
