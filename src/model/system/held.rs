@@ -37,6 +37,8 @@ pub(crate) struct InFlight {
     /// By service, for all its requests together.
     services: Vec<Times>,
     flows: Vec<FlowTimes>,
+    /// Whether the order of some calls is not stated. These times take them as parallel.
+    lacks_order: bool,
 }
 
 /// The usual times of the requests of one flow, as the mean over the regions of each service, ms.
@@ -96,9 +98,10 @@ impl Mean {
 impl InFlight {
     fn new(w: &System<'_>) -> Self {
         let mut means = vec![Mean::default(); w.graph.services.len()];
-        let mut flows = Vec::new();
+        let (mut flows, mut lacks_order) = (Vec::new(), false);
         for flow in &w.graph.flows {
             let path = Path::of_flow(w, flow, Reading::USUAL);
+            lacks_order |= path.lacks_order;
             let none = vec![0.0; means.len()];
             let mut times = FlowTimes { whole: none.clone(), waits: none, calls: vec![0.0; w.graph.ends.len()] };
             for (service, mean) in means.iter_mut().enumerate().filter(|(service, _)| flow.reaches(*service)) {
@@ -133,7 +136,7 @@ impl InFlight {
                 services[service].blocked_ms = mean.waits_ms;
             }
         }
-        Self { services, flows }
+        Self { services, flows, lacks_order }
     }
 }
 
@@ -157,6 +160,10 @@ fn inputs_of(s: &ServiceView<'_>, mean: &Mean, services: &[Times]) -> Option<Pro
 impl System<'_> {
     fn in_flight(&self) -> &InFlight {
         self.memo.held.get_or_init(|| InFlight::new(self))
+    }
+
+    pub(super) fn lacks_order_of_calls(&self) -> bool {
+        self.in_flight().lacks_order
     }
 
     /// Those of a workload by its place in the file. Without one, those of the messages from outside.

@@ -100,6 +100,8 @@ pub(crate) struct Memo {
     pub consumers: OnceLock<HashSet<FieldRef>>,
     /// The time in flight of a request at each service.
     pub held: OnceLock<super::held::InFlight>,
+    /// The time that calls without a stated order can add to that.
+    pub unordered: OnceLock<Vec<Option<super::unordered::Unordered>>>,
     /// The loads behind limiters, pools and queues.
     pub admitted: OnceLock<super::load::Admitted>,
     /// The load of each service against its capacity.

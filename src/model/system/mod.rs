@@ -42,6 +42,7 @@ pub mod retry;
 pub(crate) mod timing;
 pub(crate) mod totals;
 pub(crate) mod unanswered;
+pub(crate) mod unordered;
 pub(crate) mod unreachable;
 mod unstated;
 pub(crate) mod wait;

@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use super::facts::{NO_FAULT, simulated, threads};
 use super::{assert_has, assert_near, capacity, document, finding};
-use crate::served::json;
+use crate::served::{json, promise};
 
 /// `api` has 10 ms of work, and makes so many calls to each of its providers.
 fn calls(providers: u32, each: u32, latency: &str, is_parallel: bool) -> String {
@@ -46,6 +46,24 @@ fn threads_are_sized_with_the_time_that_the_document_gives() {
         let ms = 10.0 * capacity(&brief, "service.api", "threads")["need"].as_f64().unwrap();
         assert_near(&ms.into(), median, 0.04);
         assert_has(&document(&brief), &format!("A request of `search` takes about {} ms", (ms / 10.0).round() * 10.0));
+    }
+}
+
+#[test]
+fn threads_that_suffice_only_for_parallel_calls_leave_the_promise_open() {
+    for (providers, each) in [(1, 6), (6, 1), (2, 3)] {
+        let brief = |order: &str, count| {
+            let design = calls(providers, each, NARROW, true).replace("parallel = true, ", order);
+            let design = design.replace("replicas = 1", "replicas = 1, capacity = '900/s'");
+            with_requests(&design.replace("external = true", "external = true, capacity = '9000/s'"), count)
+        };
+        // 13 threads are busy with parallel calls, and 55 with calls in turn.
+        assert_eq!(promise(&brief("", 30), "peak/workload.search").0, "open");
+        let row = capacity(&brief("", 30), "service.api", "threads");
+        assert_eq!(row["waits_for"], "call.quote0.parallel");
+        assert_has(row["because"].as_str().unwrap(), "if its calls run in turn, a request takes 550ms and 55 are busy");
+        assert_eq!(promise(&brief("parallel = true, ", 30), "peak/workload.search").0, "kept");
+        assert_eq!(promise(&brief("", 70), "peak/workload.search").0, "kept");
     }
 }
 

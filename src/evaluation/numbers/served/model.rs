@@ -13,6 +13,7 @@ use crate::model::system::callees::EdgeKind;
 use crate::model::system::load::Routes;
 use crate::model::system::network::{Edge, Network};
 use crate::model::system::percentiles::Percentiles;
+use crate::model::system::unordered::Unordered;
 
 /// The bound on the requests that wait at a part. Without one, an overload makes every request time out.
 #[derive(Debug, Clone, Copy)]
@@ -48,6 +49,7 @@ pub(super) struct Part {
     /// The mean time of the calls to it, where some of them state their own latency.
     pub called_ms: Option<f64>,
     pub time_limit: Option<f64>,
+    pub unordered: Option<Unordered>,
     /// The multiple of its capacity that works under a backlog: more with autoscaling, less with idle instances.
     pub under_backlog: Option<f64>,
     /// The share of its instances that get requests and do not listen.
@@ -420,6 +422,7 @@ fn of_service(s: &ServiceView<'_>) -> Part {
         percentiles: s.latency().points(),
         called_ms: s.time_of_calls().map(|held| held.ms),
         time_limit: stated.time_limit().map(Span::get),
+        unordered: s.unordered(),
         deaf: stated.not_listening().map_or(0.0, |deaf| (deaf as f64 / replicas).min(1.0)),
         gates: w
             .limiters_on(s.id)

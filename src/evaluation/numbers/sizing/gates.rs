@@ -246,6 +246,7 @@ impl Guard<'_> {
         if gate.unit == Unit::Pool && self.edge.is_none() && self.is_each() && untimed.is_none() {
             row.count_instances(total / each);
         }
+        self.add_calls_in_turn(cases, case, &mut row);
         self.autoscale(cases, &mut row);
         self.add_waits_for_lost_parts(cases, &mut row);
         if self.own_edge().is_some_and(|edge| cases.model.is_optional(edge)) {
@@ -254,6 +255,21 @@ impl Guard<'_> {
             super::services::level(cases, self.part, &mut row);
         }
         Some(row)
+    }
+
+    /// Threads that suffice only for parallel calls are not known to be enough.
+    fn add_calls_in_turn(&self, cases: &Cases<'_>, case: &Case, row: &mut Row) {
+        let (Some(unordered), Some(has)) = (self.s.unordered(), row.has) else { return };
+        if self.edge.is_some() || self.gate.slots().is_none() || row.is_exceeded() {
+            return;
+        }
+        let (Some((_, ms)), Some((each, total))) = (self.load(cases, case), self.used(cases, case)) else { return };
+        let times = (ms + unordered.more_ms) / ms;
+        if times.is_finite() && each * times > has {
+            let (time, busy) = (show_ms(ms * times), number(total * times));
+            row.remarks.push(phrase!("if its calls run in turn, a request takes {time} and {busy} are busy"));
+            row.doubt = row.doubt.or(Some(unordered.field));
+        }
     }
 
     fn occupancy(&self, cases: &Cases<'_>) -> Vec<Occupancy> {

@@ -225,6 +225,14 @@ impl<'a> Walk<'a> {
             passage.share = 1.0;
         }
         self.out.doubts.extend(gate.doubt(&passage).map(|field| (part, field)));
+        if let Some(unordered) = self.model.parts[part].unordered
+            && edge.is_none()
+            && gate.slots().is_some()
+            && !exceeds(passage.need, passage.supply)
+            && exceeds(per_s * (ms + unordered.more_ms) / 1000.0, passage.supply)
+        {
+            self.out.doubts.push((part, unordered.field));
+        }
         let stall = Some(station.stall).filter(|stall| {
             edge.is_none() && gate.counts_time() && stall.share > 0.0 && 2.0 * stall.share * stall.ms >= ms
         });
