@@ -19,6 +19,8 @@ fn usual_name(field: &str) -> Option<&'static str> {
         ("instance_capacity", "capacity of an instance"),
         ("service_time.mean", "service time"),
         ("rate_peak", "peak rate"),
+        ("max_parallel", "number of parallel moves"),
+        ("parallel", "parallel execution"),
         ("client_regions", "regions of the clients"),
         ("max_receives", "number of deliveries"),
         ("backup.off_site", "place of the backup"),
