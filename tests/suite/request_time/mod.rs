@@ -108,6 +108,17 @@ fn a_median_that_misses_the_goal_is_named_in_place_of_the_tail() {
 }
 
 #[test]
+fn the_rounding_of_a_long_sum_is_not_blamed_on_slow_calls() {
+    for count in [8, 12, 30] {
+        let latency = "latency = { p50 = '80ms', p99 = '140ms', p999 = '200ms' }";
+        let brief = FOUR_CALLS.replace("latency.p50 = '65ms'", latency);
+        let brief = brief.replace("request = 4", &format!("request = {count}")) + "call.ask.parallel = false";
+        let found = finding(&brief, "SLO-17").unwrap();
+        assert_has(found["text"].as_str().unwrap(), &format!("the calls to prices take {count} x 80ms"));
+    }
+}
+
+#[test]
 fn a_rare_call_is_blamed_with_its_own_time_and_not_for_the_wait_for_another() {
     let brief = "schema = 7
         workload.queries = { entry_service = 'front', rate_peak = '100/s' }

@@ -5,6 +5,9 @@ use crate::formulas::tail::Distribution;
 use crate::model::system::load::exceeds;
 use crate::model::system::timing::{HEALTHY, Inputs, Path, Reading, Scenario, SiteId, Target};
 
+/// The sum of many times is rounded, by at most this factor.
+const ROUNDING: f64 = 1.06;
+
 /// The requests of the clients in one region.
 #[derive(Debug, Clone)]
 pub(crate) struct Clients {
@@ -224,7 +227,7 @@ impl Deciding {
             Step::Service(service) => phrase!("{} takes {}", w.graph.services[service], show_ms(ms)),
             Step::Call(call) => phrase!("a call to {} takes {}", callee(call), show_ms(ms)),
             Step::Trip { call, trip } => phrase!("the round trip to {} takes {}", callee(call), show_ms(trip)),
-            Step::InTurn { call, count, trip, each } if exceeds(ms, count * (trip + each)) => {
+            Step::InTurn { call, count, trip, each } if ms > ROUNDING * count * (trip + each) => {
                 phrase!("{count} calls to {} take {} in all, with the slow ones", callee(call), show_ms(ms))
             }
             Step::InTurn { call, count, trip, each } if trip > 0.0 && each > 0.0 => {
