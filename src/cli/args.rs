@@ -129,6 +129,11 @@ pub enum Command {
     #[command(after_help = usage(&["fix checkout.brief.toml --dry-run", "fix checkout.brief.toml --rule RTY-02"], ""))]
     Fix(c::fix::Args),
     #[command(after_help = usage(
+        &["dismiss checkout.brief.toml", "dismiss checkout.brief.toml 1 --because \"The gateway drops duplicates\""],
+        "",
+    ))]
+    Dismiss(c::dismiss::Args),
+    #[command(after_help = usage(
         &["export checkout.brief.toml", "export checkout.brief.toml --with svg", "export checkout.brief.toml --check"],
         "with --check, a document is missing or out of date, or a claim is false; otherwise, only some documents were written",
     ))]

@@ -161,7 +161,8 @@ pub(super) fn attribute(brief: &Brief, edits: &mut Vec<Edit>, source: NoteSource
         note.insert("text".into(), reason.into());
     }
     let noted = |path: &str| after.notes.get(path).is_some_and(|note| note.source == Some(source));
-    let bookkeeping = |path: &str| matches!(path, "schema" | "open_question" | "skipped");
+    let bookkeeping =
+        |path: &str| matches!(path, "schema" | "open_question" | "skipped") || path.starts_with("dismissal");
     let fields = written(edits).into_iter().filter(|path| after.has(path) && !noted(path) && !bookkeeping(path));
     edits.extend(fields.map(|path| Edit::set(note_path(&path), note.clone())));
 }

@@ -62,6 +62,14 @@ pub(crate) fn some_of(items: impl IntoIterator<Item = impl Display>, most: usize
     Phrase::some_of(items, most).into_string()
 }
 
+/// `each-instance` for "Each instance".
+pub(crate) fn slug(text: &str) -> String {
+    let lower = text.to_lowercase();
+    let words: Vec<&str> =
+        lower.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
+    words.join("-")
+}
+
 /// The SHA-256 hash as 64 hexadecimal digits.
 pub fn sha256(bytes: &[u8]) -> String {
     let digits = hmac_sha256::Hash::hash(bytes).into_iter().flat_map(|byte| [byte >> 4, byte & 15]);

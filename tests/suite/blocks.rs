@@ -461,7 +461,12 @@ fn attempts_that_are_not_stated_are_no_fact_in_any_block() {
     folder.write("shop.brief.toml", &(BRIEF.replace("attempts = 1\n", "") + second));
     export(&folder, "").ok();
     let text = folder.read(DOCUMENT);
-    assert!(text.contains("| 300 ms | not stated |") && !text.contains("3 attempts"), "{text}");
+    assert!(
+        text.contains("| 300 ms |\n")
+            && text.contains("Not stated: the attempts of `shop` → ")
+            && !text.contains("3 attempts"),
+        "{text}"
+    );
 }
 
 #[test]

@@ -69,6 +69,7 @@ fn every_field_of_the_format_stands_in_the_full_brief_or_in_that_of_a_change() {
         crate::capacity::EVERY_FIELD,
         crate::request_time::EVERY_FIELD,
         crate::worksheet::PAYMENTS,
+        crate::decisions::RECEIPTS,
     ]
     .map(|text| not_in(text, |_| true));
     let all_lack = |path: &&String| lacking.iter().all(|own| own.iter().any(|other| path.starts_with(other)));

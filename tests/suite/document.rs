@@ -63,7 +63,10 @@ fn an_approval_is_named_and_does_not_hide_an_error() {
     let approved = changed(&read(DEMO), &[Edit::set("brief.approval", approval)]);
     assert!(document(&approved).contains("Approved by platform on 2026-10-01, but an error is open now."));
     let page = document(&changed(&approved, &[Edit::set("call.gateway-orders.attempts", 1)]));
-    assert!(page.contains("**No risk was found in the stated values.**") && page.contains("on 2026-10-01."), "{page}");
+    assert!(
+        page.contains("no further risk was found in the stated values.**") && page.contains("on 2026-10-01."),
+        "{page}"
+    );
 }
 
 #[test]
@@ -172,7 +175,7 @@ fn a_change_of_the_brief_changes_the_lines_that_depend_on_it() {
     let before = document(&demo);
     for (edit, places) in [
         (Edit::set("call.gateway-orders.attempts", 2), &["1. **", "   *Fix:*"][..]),
-        (Edit::set("risk.double-charge.mitigation", "a unique index"), &["- A card is charged twice"]),
+        (Edit::set("risk.double-charge.mitigation", "a unique index"), &["   *Mitigation:*"]),
         (Edit::set("brief.problem", "Customers pay twice."), &["**Problem.**"]),
     ] {
         // The chart of the simulation follows every capacity.

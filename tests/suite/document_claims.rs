@@ -24,8 +24,7 @@ fn with(text: &str) -> Sandbox {
 }
 
 fn exported(w: &Sandbox) -> String {
-    w.run(&["export"]).ok();
-    w.read("docs/shop.md")
+    crate::page::unabridged(&w.read("shop.brief.toml"))
 }
 
 fn row<'a>(document: &'a str, with: &str) -> &'a str {

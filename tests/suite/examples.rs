@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use crate::cli_support::Sandbox;
-use crate::page::document_of;
+use crate::page::unabridged;
 use crate::support::expected::assert_files;
 
 fn folder() -> PathBuf {
@@ -18,7 +18,7 @@ pub fn example(name: &str, changes: &[(&str, &str)]) -> String {
         assert!(text.contains(old), "{name} has no {old}");
         text = text.replace(old, new);
     }
-    document_of(&text)
+    unabridged(&text)
 }
 
 #[track_caller]
@@ -46,7 +46,7 @@ fn each_example_has_its_exported_document_and_a_row_in_the_readme() {
             files.push((folder().join(&file), sandbox.read(&file)));
         }
     }
-    assert_eq!(files.len(), 10);
+    assert_eq!(files.len(), 14);
     assert_files(files);
 }
 
@@ -56,7 +56,7 @@ fn quorums_and_retries_show_their_arithmetic() {
     assert_has(
         &document,
         &[
-            "**Two risks need a decision.**",
+            "**Not ready: two risks need a decision.**",
             "1. **Users can miss their own writes when they change region.**",
             "2 + 2 - 3 = 1 in one region, none across",
             "| `QUORUM`, `QUORUM` | 4 + 4 - 6 = 2 | Always |",
@@ -67,7 +67,7 @@ fn quorums_and_retries_show_their_arithmetic() {
             "| 8 MB/s |",
             "fail after 1.2 s",
             "A move of 8.64 min",
-            "Errors above 0.144% for 1 h",
+            "errors above 0.144% for 1 h",
         ],
     );
     let other = example(
@@ -127,7 +127,7 @@ fn a_stream_shows_its_losses_and_its_volumes() {
     assert_has(
         &document,
         &[
-            "**Three risks need a decision.**",
+            "**Not ready: three risks need a decision.**",
             "waits for 1 of 2 replicas",
             "delivers that batch of 10,000 again",
             "gets 11,700/s: 10,000/s of one key + 40,000/s / 24 partitions; 5.6 times the mean",

@@ -406,6 +406,7 @@ fn the_full_brief_and_that_of_a_change_state_every_field() {
         crate::capacity::EVERY_FIELD,
         crate::request_time::EVERY_FIELD,
         crate::worksheet::PAYMENTS,
+        crate::decisions::RECEIPTS,
     ]
     .map(|text| Value::Table(text.parse().unwrap()));
     let in_change = |path: &str| {

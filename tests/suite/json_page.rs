@@ -147,6 +147,8 @@ calc 2<=3 --json
 check worksheet.toml --json
 derive worksheet.toml --json --only limits
 limit --json
+check decisions.toml --json
+dismiss decisions.toml 3 --because It-queues. --json
 limit serial worksheet.toml hold_time=8ms --json
 explain nothing-known --json
 ";
@@ -156,6 +158,7 @@ fn every_key_is_described_and_every_described_key_is_printed() {
     let w = Sandbox::new();
     w.write("change.toml", crate::changes::EVERY_FIELD);
     w.write("worksheet.toml", crate::worksheet::PAYMENTS);
+    w.write("decisions.toml", &crate::decisions::RECEIPTS.replace("2939739d", "00000000"));
     w.write("flows.toml", &format!("{}{IDLE_STEP}", include_str!("../data/rules/FLW-01/fires.brief.toml")));
     let files = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released/files");
     for file in std::fs::read_dir(files).unwrap().map(|entry| entry.unwrap().path()).filter(|path| path.is_file()) {

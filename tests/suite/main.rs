@@ -27,6 +27,7 @@ mod comments;
 mod contributing;
 mod coverage;
 mod deadlines;
+mod decisions;
 mod dependencies;
 mod designs;
 mod diagnose;

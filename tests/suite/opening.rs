@@ -34,7 +34,7 @@ fn only_the_sentence_that_depends_on_an_answer_follows_it() {
     for (edit, expected) in sample(
         [
             (Edit::set("brief.problem", "Orders are delivered twice."), "**Problem.** Orders are delivered twice."),
-            (Edit::set("risk.double-charge.detection", "hourly reconciliation"), "Detection: hourly reconciliation"),
+            (Edit::set("risk.double-charge.detection", "hourly reconciliation"), "*Detection:* hourly reconciliation"),
             (Edit::set("brief.reviewers", vec!["sre"]), "Reviewers: sre"),
         ],
         1,
@@ -216,7 +216,7 @@ fn a_read_is_stale_in_a_partition_only_if_it_needs_no_quorum() {
 
 #[test]
 fn a_queue_stands_between_its_sender_and_its_consumer() {
-    let text = document_of(&system(&mysql(), ""));
+    let text = crate::page::unabridged(&system(&mysql(), ""));
     assert!(text.contains("[[\"jobs<br/>queue") && text.contains("| `jobs` → `loader` (message) |"), "{text}");
     assert!(!line(&text, "| Availability |").contains("`loader`"), "{text}");
 }

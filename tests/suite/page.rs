@@ -30,11 +30,34 @@ pub fn exported(text: &str) -> (String, String) {
 
 /// The document alone, because the record takes most of the time of an export.
 pub fn document_of(text: &str) -> String {
+    with_templates(text, &Overrides::new())
+}
+
+/// The document with all rows of its tables, and with the table of capacity.
+pub fn unabridged(text: &str) -> String {
+    let mut templates = Overrides::new();
+    for (name, template) in export::TEMPLATES.iter().filter(|(name, _)| name.starts_with("page")) {
+        templates.insert((*name).to_owned(), with_all_rows(template));
+    }
+    with_templates(text, &templates)
+}
+
+/// A template or a document whose markers ask for all rows.
+pub fn with_all_rows(text: &str) -> String {
+    let capacity = "<!-- dsbench: overload -->\n<!-- /dsbench -->\n\n<!-- dsbench: design all -->";
+    let mut text = text.replace("<!-- dsbench: design -->", capacity);
+    for block in ["introduction", "architecture", "failure-modes", "rollout", "record"] {
+        text = text.replace(&format!("<!-- dsbench: {block} -->"), &format!("<!-- dsbench: {block} all -->"));
+    }
+    text
+}
+
+fn with_templates(text: &str, templates: &Overrides) -> String {
     let brief = read(text);
     let world = System::new(&brief);
     let figures = derive_whole(&world);
     let (report, checked) = (export::report(&world, &figures, None), export::searched(&world, &figures));
-    export::document(&world, &figures, &report, &checked, "x.brief.toml", &Overrides::new(), "x.md").unwrap()
+    export::document(&world, &figures, &report, &checked, "x.brief.toml", templates, "x.md").unwrap()
 }
 
 /// A document as its readers see it.

@@ -84,6 +84,10 @@ fn a_number_that_misses_its_target_has_a_finding() {
     let (mut missed, mut wrong) = (0, Vec::new());
     for path in sample(paths, 40) {
         let Ok(brief) = brief::read(&fs::read_to_string(&path).unwrap()) else { continue };
+        // A dismissal removes the finding, and keeps the number.
+        if !brief.dismissal.is_empty() {
+            continue;
+        }
         let world = System::new(&brief);
         let numbers = derive_in(&world);
         let report = check(&world, &numbers, None);

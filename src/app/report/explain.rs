@@ -47,7 +47,7 @@ pub(crate) struct FieldEntry {
 /// Looks up a name, or the beginning of exactly one name.
 pub(crate) fn report(id: &str) -> Option<ExplainReport<'_>> {
     let found = look_up(id).or_else(|| look_up(complete_prefix(id)?));
-    let explanation = match (glossary::definition(id), found) {
+    let mut explanation = match (glossary::definition(id), found) {
         (Some(text), None) => Explanation { kind: "term", text, fields: Vec::new() },
         // A word such as `risk` is also a table of the brief.
         (Some(definition), Some(found)) if page(id).is_none() => {
@@ -55,6 +55,13 @@ pub(crate) fn report(id: &str) -> Option<ExplainReport<'_>> {
         }
         (_, found) => found?,
     };
+    // A manual or a question can have the name of a table.
+    if let Some(field) = field_at(id).filter(|_| explanation.fields.is_empty() && !id.contains('.')) {
+        let fields = table(id, field);
+        if !fields.is_empty() {
+            explanation.text = format!("{}\n\n{fields}", explanation.text.trim_end());
+        }
+    }
     Some(ExplainReport { schema: "dsbench/explain/1", id, explanation })
 }
 
@@ -125,17 +132,23 @@ fn table(path: &str, field: &'static Field) -> String {
     format!("# Fields of {path}\n\n{}{rest}", lines.collect::<String>())
 }
 
-/// A path with NAME where it leaves out the name of an entity: `call.timeout` is `call.NAME.timeout`.
+/// A path with the names and rows that it leaves out: `call.timeout` is `call.NAME.timeout`, and `option.name` is
+/// `option[0].name`.
 pub fn with_names(path: &str) -> String {
-    let mut steps: Vec<&str> = Vec::new();
+    let mut whole = String::new();
     for step in path.split('.') {
-        let table = field_at(&steps.join(".")).map(|field| (field.ty)());
-        if matches!(table, Some(Ty::Map(fields)) if fields.iter().any(|field| field.name == step)) {
-            steps.push("NAME");
+        let has_step = |fields: &[Field]| fields.iter().any(|field| field.name == step);
+        match field_at(&whole).map(|field| (field.ty)()) {
+            Some(Ty::Map(fields)) if has_step(fields) => whole += ".NAME",
+            Some(Ty::List(row)) if row.fields().is_some_and(has_step) && !whole.ends_with(']') => whole += "[0]",
+            _ => {}
         }
-        steps.push(step);
+        if !whole.is_empty() {
+            whole.push('.');
+        }
+        whole += step;
     }
-    steps.join(".")
+    whole
 }
 
 /// A row of the catalogue of metrics, each cell with its column heading.

@@ -13,6 +13,7 @@ pub(crate) mod counterexample;
 pub(crate) mod derive;
 pub(crate) mod diagnose;
 pub(crate) mod diff;
+pub(crate) mod dismissals;
 pub(crate) mod explain;
 pub(crate) mod explore;
 pub(crate) mod export;

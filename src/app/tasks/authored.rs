@@ -99,7 +99,10 @@ pub(crate) fn plan_into<'a>(
     let (name, text) =
         (file.file_name().unwrap_or_default().to_string_lossy().into_owned(), authored.update.text.clone());
     let false_claims = located(file, &authored.update.false_claims);
-    Ok((folder.into(), Planned { brief, name, text, keeps_backup: true, authored: Some(authored), false_claims }))
+    Ok((
+        folder.into(),
+        Planned { brief, name, text, keeps_backup: true, authored: Some(authored), false_claims, notices: Vec::new() },
+    ))
 }
 
 fn located(file: &Path, problems: &[MarkerProblem]) -> Vec<String> {

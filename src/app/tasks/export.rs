@@ -8,6 +8,7 @@ use super::briefs::{Loaded, document_name};
 use super::failure::Failure;
 use super::files::Planned;
 use super::progress::Progress;
+use crate::app::report::check::ReadProblem;
 use crate::app::store::export_target::OutDir;
 use crate::app::store::{listing, source_of};
 use crate::documents::export::{self, Extras, Overrides};
@@ -34,6 +35,7 @@ pub(crate) fn render<'a>(
     let mut files = authored::plan(path, folder, old, export)?;
     if let Some(document) = files.first_mut() {
         document.false_claims.extend(claims_of_brief(loaded, &whole));
+        document.notices = notices(loaded, &whole);
     }
     Ok(files)
 }
@@ -43,7 +45,17 @@ pub(crate) fn render_into<'a>(loaded: &Loaded, path: &'a Path, file: &Path) -> R
     let whole = assessed(loaded);
     let (folder, mut planned) = authored::plan_into(path, file, &whole)?;
     planned.false_claims.extend(claims_of_brief(loaded, &whole));
+    planned.notices = notices(loaded, &whole);
     Ok((folder, planned))
+}
+
+fn notices(loaded: &Loaded, assessment: &assessment::Assessment) -> Vec<String> {
+    let all = &assessment.dismissals().1;
+    if all.is_empty() {
+        return Vec::new();
+    }
+    let lines = Lines::of(&loaded.text.body);
+    all.iter().map(|notice| ReadProblem::of(notice, &lines).in_file(&loaded.name)).collect()
 }
 
 /// The claims in the texts of a brief that are not true, each with its line.

@@ -28,6 +28,8 @@ pub(crate) struct Planned<'a> {
     pub authored: Option<Authored>,
     /// The claims of the file and of its brief that are not true, each with its place.
     pub false_claims: Vec<String>,
+    /// The dismissals and references of its brief that fit no result, each with its place.
+    pub notices: Vec<String>,
 }
 
 /// The names and texts of the files of one brief.
@@ -41,6 +43,7 @@ pub(crate) fn plan(brief: &Path, files: impl IntoIterator<Item = (String, String
             keeps_backup: false,
             authored: None,
             false_claims: Vec::new(),
+            notices: Vec::new(),
         })
         .collect_vec()
 }
@@ -70,11 +73,12 @@ impl Planned<'_> {
     }
 
     pub(crate) fn reported(&self, file: String, state: FileState) -> ExportedFile {
-        let (blocks, notes) = self
+        let (blocks, mut notes): (_, Vec<String>) = self
             .authored
             .as_ref()
             .map(|authored| (authored.update.changed.clone(), authored.notes()))
             .unwrap_or_default();
+        notes.extend(self.notices.iter().cloned());
         ExportedFile { brief: shown(self.brief), file, state, blocks, notes, false_claims: self.false_claims.clone() }
     }
 

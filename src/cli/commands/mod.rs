@@ -8,6 +8,7 @@ pub mod demo;
 pub mod derive;
 pub mod diagnose;
 pub mod diff;
+pub(crate) mod dismiss;
 pub mod explain;
 pub mod explore;
 pub mod export;
@@ -50,6 +51,7 @@ pub fn dispatch(cli: Cli, context: &mut Context) -> Outcome {
         Some(Command::Ask(args)) => ask::run(&args, context),
         Some(Command::Answer(args)) => answer::run(&args, context),
         Some(Command::Check(args)) => check::run(&args, context),
+        Some(Command::Dismiss(args)) => dismiss::run(&args, context),
         Some(Command::Limit(args)) => limit::run(&args, context),
         Some(Command::Fix(args)) => fix::run(&args, context),
         Some(Command::Export(args)) => export::run(&args, context),

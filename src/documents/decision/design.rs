@@ -6,7 +6,8 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use super::options::{Options, options};
 use crate::collect::{CollectVec, OptionalList};
 use crate::evaluation::assessment::risks::{Risk, risks};
-use crate::evaluation::assessment::{Assessment, failures};
+use crate::evaluation::assessment::statements::{Dismissed, Results};
+use crate::evaluation::assessment::{Assessment, failures, without_dismissed_rows};
 use crate::evaluation::model_check::claims::Checked;
 use crate::evaluation::numbers::Figure;
 use crate::evaluation::promises::Promises;
@@ -39,6 +40,7 @@ pub struct Design<'a> {
     /// Those of the assessment, unless a client of the library has made the design without one.
     findings: Option<&'a FindingSummaries>,
     promises: OnceLock<Promises>,
+    dismissals: OnceLock<Vec<Dismissed>>,
     own_findings: OnceLock<FindingSummaries>,
     risks: OnceLock<Vec<Risk>>,
     failures: OnceLock<Vec<failures::Row>>,
@@ -74,6 +76,7 @@ impl<'a> Design<'a> {
             missing: unanswered(system, &awaited(report)).0,
             findings: None,
             promises: OnceLock::new(),
+            dismissals: OnceLock::new(),
             own_findings: OnceLock::new(),
             risks: OnceLock::new(),
             failures: OnceLock::new(),
@@ -90,7 +93,18 @@ impl<'a> Design<'a> {
     }
 
     pub(crate) fn promises(&self) -> &Promises {
-        self.promises.get_or_init(|| Promises::of_report(self.system(), self.figures, self.report))
+        let w = self.system();
+        self.promises.get_or_init(|| without_dismissed_rows(w, Promises::of_report(w, self.figures, self.report)))
+    }
+
+    pub(crate) fn dismissals(&self) -> &[Dismissed] {
+        if !self.system().has_dismissals() {
+            return &[];
+        }
+        self.dismissals.get_or_init(|| {
+            let (w, figures, Report { open, waived, .. }) = (self.system(), self.figures, self.report);
+            Results { w, figures, open, waived, promises: self.promises(), risks: self.risks() }.dismissals()
+        })
     }
 
     /// A calculated number with its inputs.
@@ -142,7 +156,7 @@ impl<'a> Design<'a> {
 
     /// The fix of the worst risk, unless it only weakens a promise.
     pub(crate) fn recommended(&self) -> Option<&Fix> {
-        self.risks().first()?.fix.as_ref().filter(|fix| fix.touches != Touches::Promise)
+        self.risks().first().filter(|risk| risk.number == 1)?.fix.as_ref().filter(|fix| fix.touches != Touches::Promise)
     }
 
     /// The main rows of the table of failures.

@@ -133,7 +133,10 @@ pub(crate) fn options(design: &Design<'_>, data: &DatasetView<'_>) -> Options {
 }
 
 fn compared(design: &Design<'_>, data: &DatasetView<'_>) -> Option<Options> {
-    let about = design.risks().first().filter(|risk| risk.concerns(&data.at, |finding| finding == risk.lead()));
+    let about = design
+        .risks()
+        .first()
+        .filter(|risk| risk.number == 1 && risk.concerns(&data.at, |finding| finding == risk.lead()));
     let mut compare = Compare { design, data, before: design.findings(), lead: about, present: None };
     let mut own = compare.row(label(data), &[], None)?;
     let assessment = if about.is_some() { "current design, with risk 1" } else { "chosen" };

@@ -15,8 +15,8 @@ use crate::text::{Mark, NamedIn, Phrase, phrase};
 pub(crate) fn typeset(w: &System<'_>, phrase: impl Display) -> String {
     let phrase = Phrase::of(phrase);
     let mut text = String::new();
-    let mut start = 0;
-    while let Some(span) = Span::first(&phrase[start..]) {
+    let (signs, mut start) = (signs_of(&phrase), 0);
+    while let Some(span) = Span::first(&signs[start..]) {
         text += &words(w, &phrase.part(start..start + span.opens));
         let inner = &phrase[start + span.opens + 1..start + span.closes];
         text += &if span.sign == '`' { code(inner) } else { escaped(&format!("\"{inner}\"")) };
@@ -28,6 +28,37 @@ pub(crate) fn typeset(w: &System<'_>, phrase: impl Display) -> String {
         .split_once(['.', ')'])
         .is_some_and(|(number, rest)| number.parse::<u32>().is_ok() && rest.starts_with(' '));
     if is_list || text.starts_with(['#', '+', '-', '>']) { markdown(&text) } else { text }
+}
+
+/// The text of a phrase in which no name and no word of the author can open or close a span.
+fn signs_of(phrase: &Phrase) -> String {
+    let mut text = String::with_capacity(phrase.len());
+    for (piece, mark) in phrase.pieces() {
+        match mark {
+            Some(Mark::Name | Mark::Call | Mark::Authored) => text += &piece.replace(['`', '"'], "'"),
+            _ => text += piece,
+        }
+    }
+    text
+}
+
+/// One line of the author: text between backticks is code, and all else is escaped.
+pub(crate) fn authored(text: &str) -> String {
+    let pieces = text.split('`').collect_vec();
+    let is_paired = pieces.len() % 2 == 1 && pieces.iter().skip(1).step_by(2).all(|inner| !inner.trim().is_empty());
+    let is_apart = pieces.len() < 3 || pieces[1..pieces.len() - 1].iter().all(|piece| !piece.is_empty());
+    if pieces.len() == 1 || !is_paired || !is_apart {
+        return markdown(text);
+    }
+    let mut out = String::new();
+    for (place, piece) in pieces.iter().enumerate() {
+        out += &match place {
+            0 => markdown(piece) + &piece[piece.trim_end().len()..],
+            _ if place % 2 == 1 => code(piece),
+            _ => escaped(piece),
+        };
+    }
+    out
 }
 
 /// As a cell or the start of a sentence.

@@ -25,7 +25,8 @@ const MOST_NODES: usize = 22;
 #[derive(Default)]
 struct Chart {
     nodes: IndexMap<(char, &'static str), String>,
-    edges: IndexSet<(usize, String, usize)>,
+    /// One arrow for each pair of nodes, with its label.
+    edges: IndexMap<(usize, usize), (&'static str, String)>,
     /// The stores to which a cache sends its misses.
     cached: IndexSet<usize>,
 }
@@ -63,13 +64,19 @@ impl Chart {
         self.node('q', id.text(), || format!("[[\"{}\"]]", lines(&id, Some(text))))
     }
 
-    fn edge(&mut self, from: usize, arrow: &str, text: &str, to: usize) {
-        let arrow = if text.is_empty() { arrow.to_owned() } else { format!("{arrow}|\"{}\"|", label(text)) };
-        self.edges.insert((from, arrow, to));
+    /// Calls that differ are left to the table of calls. The arrow is solid if the caller waits for any of them.
+    fn edge(&mut self, from: usize, arrow: &'static str, text: &str, to: usize) {
+        let known = self.edges.entry((from, to)).or_insert_with(|| (arrow, text.to_owned()));
+        if known.0 != arrow {
+            known.0 = "-->";
+        }
+        if known.1 != text {
+            known.1.clear();
+        }
     }
 
     fn connects(&self, from: usize, to: usize) -> bool {
-        self.edges.iter().any(|edge| (edge.0, edge.2) == (from, to))
+        self.edges.contains_key(&(from, to))
     }
 
     /// Adds an arrow that no call has drawn.
@@ -134,7 +141,7 @@ impl Chart {
     fn longest_chain(&self) -> usize {
         let mut depths: HashMap<usize, usize> = HashMap::new();
         for _ in 0..self.edges.len() {
-            for (from, _, to) in &self.edges {
+            for (from, to) in self.edges.keys() {
                 let below = depths.get(from).copied().unwrap_or(0) + 1;
                 let depth = depths.entry(*to).or_insert(0);
                 *depth = (*depth).max(below.min(self.edges.len()));
@@ -150,8 +157,9 @@ impl Chart {
         for (at, shape) in self.nodes.values().enumerate() {
             let _ = writeln!(text, "  {}{shape}", name(at));
         }
-        for (from, arrow, to) in &self.edges {
-            let _ = writeln!(text, "  {} {arrow} {}", name(*from), name(*to));
+        for ((from, to), (arrow, words)) in &self.edges {
+            let words = if words.is_empty() { String::new() } else { format!("|\"{}\"|", label(words)) };
+            let _ = writeln!(text, "  {} {arrow}{words} {}", name(*from), name(*to));
         }
         text
     }
@@ -161,18 +169,18 @@ fn lines(name: &str, below: Option<String>) -> String {
     below.map_or_else(|| label(name), |below| format!("{}<br/>{}", label(name), label(&below)))
 }
 
-/// "2%, 80 s, 3 attempts": the share of the requests that make a call, its timeout and its attempts.
+/// "2% of requests, timeout 80 s, 3 attempts": the share of the requests that make a call, its timeout and its attempts.
 fn call_text(call: &CallView<'_>) -> String {
     if call.kind() == EdgeKind::Webhook {
         return "webhook".to_owned();
     }
     // The defaults of a client are left to the table of calls.
     let Some(written) = call.system().written().call.get(call.id) else { return String::new() };
-    let share = written
-        .per_request
-        .filter(|times| *times != 1.0)
-        .map(|times| if times < 1.0 { percent(times) } else { format!("{} calls", show_short(times)) });
-    let timeout = written.timeout.as_ref().and_then(Or::value).map(|timeout| stated_time(*timeout).cell().to_owned());
+    let share = written.per_request.filter(|times| *times != 1.0).map(|times| {
+        if times < 1.0 { format!("{} of requests", percent(times)) } else { format!("{} calls", show_short(times)) }
+    });
+    let timeout =
+        written.timeout.as_ref().and_then(Or::value).map(|timeout| format!("timeout {}", stated_time(*timeout).cell()));
     let attempts = match (timeout, call.stated_retries().filter(|_| written.attempts.is_some())) {
         (Some(timeout), Some(n)) => Some(format!("{timeout}, {n} attempts")),
         (timeout, n) => timeout.or(n.map(|n| format!("{n} attempts"))),

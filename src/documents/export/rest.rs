@@ -12,8 +12,8 @@ use crate::collect::CollectVec;
 use crate::model::brief::record::{Fields, Inside, Slot};
 
 /// Tables that the appendices print, and the format number, which is in the front matter.
-const ELSEWHERE: [&str; 8] =
-    ["schema", "option", "open_question", "skipped", "waiver", "review_note", "review", "notes"];
+const ELSEWHERE: [&str; 9] =
+    ["schema", "option", "open_question", "skipped", "waiver", "dismissal", "review_note", "review", "notes"];
 
 /// A table or entity kind whose remaining fields one part of the record lists.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]

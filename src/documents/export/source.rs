@@ -6,6 +6,7 @@ use std::collections::{HashMap, HashSet};
 
 use super::Beside;
 use crate::documents::decision::Design;
+use crate::evaluation::assessment::without_dismissed_rows;
 use crate::evaluation::model_check::claims::Checked;
 use crate::evaluation::numbers::Figure;
 use crate::evaluation::promises::Promises;
@@ -69,7 +70,11 @@ impl<'a> Source<'a> {
     }
 
     pub(super) fn promises(&self) -> &Promises {
-        let own = || self.promises.get_or_init(|| Promises::of_report(self.system, self.figures, self.report));
+        let own = || {
+            self.promises.get_or_init(|| {
+                without_dismissed_rows(self.system, Promises::of_report(self.system, self.figures, self.report))
+            })
+        };
         self.design.map_or_else(own, Design::promises)
     }
 

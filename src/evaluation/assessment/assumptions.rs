@@ -13,9 +13,18 @@ use crate::model::system::loss::zones;
 /// The most products that are named.
 const NAMED: usize = 5;
 
+#[derive(Debug, Default)]
+pub(crate) struct Assumptions {
+    /// Those about this system.
+    pub particular: Vec<Phrase>,
+    /// The ways in which every brief is read, as far as they matter for this one.
+    pub conventions: Vec<Phrase>,
+}
+
 /// `rows` are the failures that are shown with it.
-pub(crate) fn assumptions(w: &System<'_>, rows: &[Row]) -> Vec<Phrase> {
+pub(crate) fn assumptions(w: &System<'_>, rows: &[Row]) -> Assumptions {
     let mut all = Vec::new();
+    let mut conventions = Vec::new();
     let stores = w.datasets().filter(|d| d.replication().is_described()).filter_map(|d| *d.stated().product());
     // A title such as "Amazon RDS, Multi-AZ" would read as two products in a list.
     let mut products: IndexSet<String> = stores
@@ -31,12 +40,12 @@ pub(crate) fn assumptions(w: &System<'_>, rows: &[Row]) -> Vec<Phrase> {
     let is_unshared =
         |call: CallView<'_>| call.stated().per_request().is_none() && call.stated().operations().is_none();
     if has_load && w.calls().any(is_unshared) {
-        all.push(phrase!("a request makes each call once, unless a share is stated"));
+        conventions.push(phrase!("a request makes each call once, unless a share is stated"));
     }
     if w.calls()
         .any(|call| call.attempts().stated() && call.client().is_none() && call.stated().hidden_retries().is_none())
     {
-        all.push(phrase!("no further retries inside client libraries"));
+        conventions.push(phrase!("no further retries inside client libraries"));
     }
     if w.calls().any(|call| call.stated_retries().is_some() && !call.retry_on().stated()) {
         all.push(phrase!("calls are also retried after a timeout"));
@@ -104,7 +113,7 @@ pub(crate) fn assumptions(w: &System<'_>, rows: &[Row]) -> Vec<Phrase> {
         w.calls().filter(grows).map(|call| call.backoff_cap()).find(|cap| !cap.stated()).and_then(|cap| cap.value);
     all.extend(cap.map(|cap| phrase!("a backoff grows to at most {cap}")));
     if w.calls().any(|call| call.broker().is_some() && !call.is_relayed()) {
-        all.push(phrase!("senders wait for their broker"));
+        conventions.push(phrase!("senders wait for their broker"));
     }
     if w.calls().any(|call| call.fails_as_miss()) {
         all.push(phrase!("a failed call to a cache counts as a miss"));
@@ -125,10 +134,11 @@ pub(crate) fn assumptions(w: &System<'_>, rows: &[Row]) -> Vec<Phrase> {
             && s.is_some_and(|s| s.busy_time().is_some())
     };
     if has_load && w.limits().any(rejects) {
-        all.push(phrase!("for goals and capacities, a request that finds no free thread by chance is rejected"));
+        conventions
+            .push(phrase!("for goals and capacities, a request that finds no free thread by chance is rejected"));
     }
     if has_load && w.calls().any(|call| call.holds_thread_untimed()) {
-        all.push(phrase!("a call without a stated mean or median takes almost no time"));
+        conventions.push(phrase!("a call without a stated mean or median takes almost no time"));
     }
     all.extend(w.queues().filter_map(|q| parallel_consumers(&q)).take(NAMED));
     if has_load && w.written().as_filed().r#move.values().any(|own| own.apply_rate.is_some()) {
@@ -141,11 +151,11 @@ pub(crate) fn assumptions(w: &System<'_>, rows: &[Row]) -> Vec<Phrase> {
     if sizing(w).rows.iter().any(|row| matches!(row.subject, Subject::Each(_) | Subject::Busiest(_))) {
         let has_hot_key =
             w.workloads().any(|x| x.stated().skew().as_ref().is_some_and(|skew| skew.kind != Some(SkewKind::Uniform)));
-        all.push(
+        conventions.push(
             if has_hot_key { "apart from the stated skew, load spreads evenly" } else { "load spreads evenly" }.into(),
         );
     }
-    all
+    Assumptions { particular: all, conventions }
 }
 
 fn unplaced_services(w: &System<'_>) -> Vec<Id> {

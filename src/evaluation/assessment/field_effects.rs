@@ -61,8 +61,14 @@ fn results(brief: &Brief) -> String {
     let promises: Vec<_> =
         found.promises().all().iter().filter(|own| own.at.kind == "invariant").map(|own| own.state).collect();
     let variants: Vec<_> = found.limits().variants.iter().map(|variant| variant.errors).collect();
+    let decisions = |results: super::statements::Results<'_>| {
+        let entries = super::ranking::entries(results.w, results.risks);
+        let dismissed = results.dismissals().iter().map(|own| own.is_in_effect).collect::<Vec<_>>();
+        format!("{:?}{dismissed:?}", entries.iter().map(|own| (own.checks.len(), &own.changes)).collect::<Vec<_>>())
+    };
+    let risks = if brief.ranks_risks() { found.with_results(decisions) } else { String::new() };
     format!(
-        "{:?}{:?}{:?}{variants:?}{samples:?}{invariants:?}{promises:?}{states:?}{keys:?}{needs:?}",
+        "{risks}{:?}{:?}{:?}{variants:?}{samples:?}{invariants:?}{promises:?}{states:?}{keys:?}{needs:?}",
         numbers.collect::<Vec<_>>(),
         findings.collect::<Vec<_>>(),
         claims.collect::<Vec<_>>()

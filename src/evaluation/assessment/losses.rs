@@ -44,6 +44,16 @@ impl Loss {
         }
     }
 
+    /// The id of its row in the table of failures.
+    fn failure_id(&self) -> String {
+        match self {
+            Self::Part(Part::Zone(zone)) => format!("lost/zone.{zone}"),
+            Self::Part(Part::Region(id)) => format!("lost/region.{id}"),
+            Self::Part(Part::Leader(id)) => format!("machine/dataset.{id}"),
+            _ => format!("down/{}", self.path().unwrap_or_default()),
+        }
+    }
+
     /// Its entity; zones and regions have no box on the map.
     pub(crate) fn path(&self) -> Option<String> {
         match self {
@@ -113,6 +123,12 @@ pub fn outcome(w: &System<'_>, figures: &[Figure], lost: &[Part]) -> Outcome {
 
 /// Like [`outcome`], also for caches and datasets.
 pub(crate) fn outcome_of(w: &System<'_>, figures: &[Figure], lost: &[Loss]) -> Outcome {
+    if let [only] = lost
+        && super::failures::dismissed::has(w, &only.failure_id())
+    {
+        let text = "not checked: its calculation is dismissed".to_owned();
+        return Outcome { consequences: vec![Consequence { text, harmful: false }], load: Vec::new() };
+    }
     let (world, parts, mut all) = (world_of(lost), parts_of(lost), Vec::new());
     let result = served(w, &world);
     let mut note = |harmful, text| all.push(Consequence { text, harmful });

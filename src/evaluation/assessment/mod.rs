@@ -16,8 +16,10 @@ pub(crate) mod lead;
 pub mod losses;
 mod missing;
 pub(crate) mod open_questions;
+pub(crate) mod ranking;
 pub(crate) mod risks;
 pub mod rows;
+pub(crate) mod statements;
 pub(crate) mod tables;
 
 use std::fmt::Write;
@@ -43,6 +45,7 @@ use crate::model::system::memo::{AnyCell, Memo};
 use crate::model::system::product_defaults::Running;
 use crate::model::system::resolved::Simulates;
 use crate::model::system::{Origin, System};
+use crate::text::Phrase;
 
 /// The results of one state of a brief. The text of a finding is calculated on demand.
 #[derive(Debug, Clone, Default)]
@@ -75,6 +78,7 @@ pub struct Assessment {
     flows: Arc<Flows>,
     memo: Arc<Memo>,
     promises: OnceLock<Promises>,
+    dismissals: OnceLock<(Vec<statements::Dismissed>, Vec<statements::Notice>)>,
     plans: Arc<designs::Plans>,
     pub(crate) views: Arc<Views>,
 }
@@ -198,6 +202,12 @@ fn analyse_with(
         memo,
         ..Assessment::default()
     }
+}
+
+/// The promises know nothing of the table of failures, so a dismissed row of it withdraws its goal here.
+pub(crate) fn without_dismissed_rows(system: &System<'_>, mut promises: Promises) -> Promises {
+    promises.withdraw_failures(&failures::dismissed::goals(system));
+    promises
 }
 
 impl Assessment {
@@ -367,7 +377,48 @@ impl Assessment {
     }
 
     fn promises_of(&self, system: &System<'_>) -> Promises {
-        Promises::new(system, &self.figures, &self.keys, &self.claims)
+        without_dismissed_rows(system, Promises::new(system, &self.figures, &self.keys, &self.claims))
+    }
+
+    /// Reads the statements that are printed from its results.
+    pub(crate) fn with_results<T>(&self, read: impl FnOnce(statements::Results<'_>) -> T) -> T {
+        let (system, report) = (self.system(), self.report());
+        read(statements::Results {
+            w: &system,
+            figures: &self.figures,
+            open: &report.open,
+            waived: &report.waived,
+            promises: self.promises(),
+            risks: self.open_risks(),
+        })
+    }
+
+    /// The statements that can be dismissed.
+    #[expect(clippy::redundant_closure_for_method_calls, reason = "the method alone is not generic over the lifetime")]
+    pub(crate) fn offers(&self) -> Vec<statements::Offer> {
+        self.with_results(|results| results.offers())
+    }
+
+    /// Its dismissals, and the notices on those and on other names that fit no result.
+    pub(crate) fn dismissals(&self) -> &(Vec<statements::Dismissed>, Vec<statements::Notice>) {
+        self.dismissals.get_or_init(|| {
+            if !statements::has_references(&self.brief) {
+                return (Vec::new(), Vec::new());
+            }
+            self.with_results(|results| {
+                let all = results.dismissals();
+                let notices = all.iter().filter_map(|own| own.notice.clone()).chain(results.dangling()).collect_vec();
+                (all, notices)
+            })
+        })
+    }
+
+    /// The sentence on the built-in limit that is reached first.
+    pub(crate) fn first_limit(&self) -> Option<Phrase> {
+        if self.brief.dismissal.is_empty() {
+            return self.capacity().first_limit.clone();
+        }
+        tables::capacity::first_limit(&self.system()).cloned()
     }
 
     /// Like [`Self::promises`], for a caller that has resolved the brief already.

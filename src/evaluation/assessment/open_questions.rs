@@ -5,8 +5,9 @@ use super::tables::calls::{CallRow, Repeat, calls};
 use super::tables::error_budget;
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::sizing::{Resource, Row, Subject, Verdict, Weight, sizing};
+use crate::evaluation::rules::dismissed::{dismissed, is_row_dismissed};
 use crate::evaluation::rules::wording::question_for;
-use crate::evaluation::rules::{Concern, Finding, Grade, Listed, PromiseKind, Topic, by_rule};
+use crate::evaluation::rules::{Concern, Finding, Grade, Listed, PromiseKind, Topic, by_rule, covering_risk};
 use crate::model::system::Certainty;
 use crate::model::system::callees::EdgeKind;
 
@@ -14,34 +15,65 @@ const MOST: usize = 5;
 /// From this size of a node on, compression decides whether a design is affordable.
 const LARGE_BYTES: f64 = 10e12;
 
-/// Each question ends without a full stop. Those about data come first.
-pub(crate) fn open_questions(w: &System<'_>, findings: &[Finding], risks: &[Risk]) -> Vec<Phrase> {
+/// A question without a full stop.
+#[derive(Debug, Clone)]
+pub(crate) struct Question {
+    /// Its id as a statement. That of an open point is the key of its finding, or its rule if there are several.
+    pub id: String,
+    pub text: Phrase,
+}
+
+/// The first questions that are not dismissed.
+pub(crate) fn open_questions(w: &System<'_>, findings: &[Finding], risks: &[Risk]) -> Vec<Question> {
+    let mut all = all_questions(w, findings, risks);
+    all.retain(|question| !w.dismisses_words(&question.id, &question.text));
+    all.truncate(MOST);
+    all
+}
+
+/// Those about data come first.
+pub(crate) fn all_questions(w: &System<'_>, findings: &[Finding], listed: &[Risk]) -> Vec<Question> {
+    // A dismissed risk must not return as a question.
+    let with_dismissed: Vec<Risk>;
+    let risks = if dismissed(w).is_empty() {
+        listed
+    } else {
+        with_dismissed = listed.iter().cloned().chain(dismissed(w).iter().map(Risk::of_dismissed)).collect_vec();
+        &with_dismissed
+    };
     let is_asked = |finding: &&Finding| finding.grade() == Grade::Open && is_worth_asking(w, finding, risks);
     let (of_data, others): (Vec<_>, Vec<_>) =
         by_rule(findings.iter().filter(is_asked)).into_iter().partition(|group| group[0].rule.concern == Concern::Data);
-    let of_rule = |group: &Vec<&Finding>| question_for(group, w);
-    let mut all = Vec::from_iter(hot_partition(w, risks));
+    let of_rule = |group: &Vec<&Finding>| {
+        let id = if let [only] = group[..] { only.key() } else { group[0].rule.id.to_owned() };
+        Some(Question { id, text: question_for(group, w)? })
+    };
+    let named = |(name, text): (&str, Option<Phrase>)| Some(Question { id: format!("question/{name}"), text: text? });
+    let mut all = Vec::from_iter(named(("hot-partition", hot_partition(w, listed))));
     all.extend(of_data.iter().filter_map(of_rule));
-    all.extend(sizing(w).rows.iter().filter_map(Row::question_on_disk).take(2));
-    all.extend(
-        [
-            cache_without_store(w),
-            second_cache(w),
-            shortage(w, risks),
-            repeated_write(w, risks),
-            other_database(w),
-            pause(w),
-            webhook(w),
-            moving_traffic(w),
-        ]
-        .into_iter()
-        .flatten(),
-    );
+    let disks = sizing(w).rows.iter().filter(|row| row.resource == Resource::Disk && !is_row_dismissed(w, row));
+    all.extend(disks.filter_map(|row| named((&format!("{}#disk", row.at), row.question_on_disk()))).take(2));
+    let urgent = [
+        ("cache-store", cache_without_store(w)),
+        ("second-cache", second_cache(w)),
+        ("shortage", shortage(w, risks)),
+        ("repeated-write", repeated_write(w, risks)),
+        ("other-database", other_database(w)),
+        ("pause", pause(w)),
+        ("webhook", webhook(w)),
+        ("moving-traffic", moving_traffic(w)),
+    ];
+    all.extend(urgent.into_iter().filter_map(named));
     all.extend(others.iter().filter_map(of_rule));
-    all.extend(
-        [beside_outbox(w), old_backup(w), restore(w), repair(w), compression(w), poison(w)].into_iter().flatten(),
-    );
-    all.truncate(MOST);
+    let last = [
+        ("outbox", beside_outbox(w)),
+        ("old-backup", old_backup(w)),
+        ("restore", restore(w)),
+        ("repair", repair(w)),
+        ("compression", compression(w)),
+        ("poison-message", poison(w)),
+    ];
+    all.extend(last.into_iter().filter_map(named));
     all
 }
 
@@ -55,15 +87,17 @@ fn is_worth_asking(w: &System<'_>, finding: &Finding, risks: &[Risk]) -> bool {
         && finding.at.iter().any(|at| risks.iter().any(|risk| risk.concerns(at, |own| own.rule.topic.is_simulated())));
     // The name of a client settles which failures it retries, but not whether a provider takes a repeat.
     let is_of_product = finding.certainty() == Certainty::Product && finding.rule.id != "IDM-08";
-    !is_of_product && !is_in_risk && !fields.iter().any(is_of_author)
+    // The table of calls names the timeouts that are missing.
+    let is_in_table = finding.rule.topic == Topic::LongWait && fields.iter().all(|at| at.field == "timeout");
+    let is_covered = covering_risk(w.written(), finding.rule, &finding.at).is_some();
+    !is_of_product && !is_in_risk && !is_in_table && !is_covered && !fields.iter().any(is_of_author)
 }
 
 fn hot_partition(w: &System<'_>, risks: &[Risk]) -> Option<Phrase> {
     let rows = &sizing(w).rows;
     let hot = rows.iter().find(|row| row.resource == Resource::Partition && row.is_risk)?;
-    let number = 1 + risks
-        .iter()
-        .position(|risk| risk.concerns(&hot.at, |finding| finding.rule.topic == Topic::Partitioning))?;
+    let is_about = |risk: &&Risk| risk.concerns(&hot.at, |finding| finding.rule.topic == Topic::Partitioning);
+    let number = risks.iter().find(is_about)?.number;
     let consumer = w.queue(hot.name()).or_else(|| w.dataset(hot.name())?.queue()).and_then(|q| q.worker());
     let busiest =
         consumer.and_then(|s| rows.iter().find(|row| row.at == s.at && matches!(row.subject, Subject::Busiest(_))));
@@ -111,6 +145,7 @@ fn shortage(w: &System<'_>, risks: &[Risk]) -> Option<Phrase> {
             && row.verdict() == Verdict::Short
             && row.resource == Resource::Requests
             && !row.levels_peak()
+            && !is_row_dismissed(w, row)
     };
     let row = sizing(w).rows.iter().find(is_short)?;
     Some(phrase!(

@@ -2,16 +2,17 @@
 
 use super::failures::Row;
 use crate::collect::CollectVec;
+use crate::evaluation::numbers::checks::live::filled;
 use crate::evaluation::promises::Promises;
 use crate::evaluation::rules::wording::{deepest_call, name_of, unique_name_of};
 use crate::evaluation::rules::{
     BROKEN_CHECK, BROKEN_WITH_CHANGES, CONTRADICTED, Effort, Finding, FindingSummaries, FindingSummary, Fix, FixWords,
-    Grade, Listed, PromiseKind, Recommender, STOPPED, Topic, Touches, Trial, VIOLATED, by_rule,
+    Grade, Listed, PromiseKind, Recommender, STOPPED, Topic, Touches, Trial, VIOLATED, by_rule, covering_risk,
 };
 use crate::model::brief::states::Stage;
 use crate::model::brief::{Brief, Date, Edit, Id};
 use crate::model::system::{FieldRef, System};
-use crate::text::{Phrase, agree, phrase};
+use crate::text::{Authored, Phrase, agree, phrase};
 
 /// A rule with more findings than this gives one risk for all of them. Each limit of the author is a risk of its own.
 const APART: usize = 3;
@@ -20,6 +21,10 @@ const APART: usize = 3;
 pub(crate) struct Risk {
     /// Never empty. The first one gives the risk its words.
     pub findings: Vec<Finding>,
+    /// Its place in the one list of risks, from 1.
+    pub number: usize,
+    /// The risk of the author that stands for these findings.
+    pub own: Option<Id>,
     pub fix: Option<Fix>,
     /// A fix that is only a setting, where the first needs code in most clients.
     pub setting: Option<Fix>,
@@ -28,6 +33,31 @@ pub(crate) struct Risk {
 }
 
 impl Risk {
+    fn new(findings: Vec<Finding>) -> Self {
+        Self { findings, number: 0, own: None, fix: None, setting: None, by_entity: foldhash::HashMap::default() }
+    }
+
+    /// A finding that is no longer listed, for those who ask what has been said already.
+    pub fn of_dismissed(finding: &Finding) -> Self {
+        let mut risk = Self::new(vec![finding.clone()]);
+        risk.index();
+        risk
+    }
+
+    fn index(&mut self) {
+        for (place, finding) in self.findings.iter().enumerate() {
+            for at in &finding.at {
+                self.by_entity.entry((at.kind, at.id)).or_default().push(place);
+            }
+        }
+    }
+
+    /// The headline of its author, else the calculated one.
+    pub fn title(&self, w: &System<'_>) -> Phrase {
+        let stated = self.own.and_then(|id| w.written().risk.get(&id)?.headline.as_deref());
+        stated.map_or_else(|| self.headline(w), |text| Phrase::of(Authored(filled(w, text, false))))
+    }
+
     pub fn lead(&self) -> &Finding {
         &self.findings[0]
     }
@@ -126,7 +156,8 @@ impl Risk {
     /// Whether its text has the arithmetic of a finding. A warning of another rule appears only by its headline.
     pub fn prints_numbers_of(&self, key: &FindingSummary) -> bool {
         let own = self.findings.iter().find(|finding| key.id() == (finding.rule.id, &finding.at[..]));
-        own.is_some_and(|finding| finding.rule == self.lead().rule || finding.grade() == Grade::Error)
+        self.own.is_none()
+            && own.is_some_and(|finding| finding.rule == self.lead().rule || finding.grade() == Grade::Error)
     }
 
     /// Whether one of its findings is about an entity, or about an operation of it, and is `wanted`.
@@ -172,22 +203,45 @@ fn ends_all_retries(risks: &[Risk], place: usize, fix: &Fix) -> bool {
     })
 }
 
-/// The risks among some findings, in the order of those. `all` holds every finding of the brief.
+/// The risks among some findings: those that the author has ranked, then the others in the order of their findings.
+/// `all` holds every finding of the brief.
 pub(crate) fn risks<'f>(
     brief: &Brief,
     findings: impl IntoIterator<Item = &'f Finding>,
     all: &FindingSummaries,
     today: Option<Date>,
 ) -> Vec<Risk> {
+    let mut covered: foldhash::HashMap<Id, Vec<Finding>> = foldhash::HashMap::default();
+    let mut others = Vec::new();
+    for finding in findings.into_iter().filter(|finding| finding.grade().is_proven()) {
+        match covering_risk(brief, finding.rule, &finding.at) {
+            Some(id) => covered.entry(id).or_default().push(finding.clone()),
+            None => others.push(finding),
+        }
+    }
     let mut risks = Vec::new();
-    for group in by_rule(findings.into_iter().filter(|finding| finding.grade().is_proven())) {
+    for (id, number) in brief.risk.keys().zip(1..) {
+        let Some(findings) = covered.remove(id) else { continue };
+        let mut risk = Risk { number, own: Some(*id), ..Risk::new(findings) };
+        if !brief.has_decided(*id) {
+            risk.fix = with_fixes(brief, vec![risk.lead()], all, today).pop().and_then(|tried| tried.fix);
+        }
+        risks.push(risk);
+    }
+    let ranked = if brief.ranks_risks() { brief.risk.len() } else { 0 };
+    for (risk, number) in with_fixes(brief, others, all, today).into_iter().zip(ranked + 1..) {
+        risks.push(Risk { number, ..risk });
+    }
+    risks.iter_mut().for_each(Risk::index);
+    risks
+}
+
+/// Groups some proven findings, and chooses a fix for each group.
+fn with_fixes(brief: &Brief, findings: Vec<&Finding>, all: &FindingSummaries, today: Option<Date>) -> Vec<Risk> {
+    let mut risks = Vec::new();
+    for group in by_rule(findings) {
         let size = if group.len() > APART && group[0].rule.topic != Topic::OwnLimit { group.len() } else { 1 };
-        let risk = |alike: &[&Finding]| Risk {
-            findings: alike.iter().copied().cloned().collect_vec(),
-            fix: None,
-            setting: None,
-            by_entity: foldhash::HashMap::default(),
-        };
+        let risk = |alike: &[&Finding]| Risk::new(alike.iter().copied().cloned().collect_vec());
         risks.extend(group.chunks(size).map(risk));
     }
     merge_broken_checks(&mut risks);
@@ -218,11 +272,6 @@ pub(crate) fn risks<'f>(
         risk.setting = setting_beside(risk, &trial);
     }
     merge_twins(&mut risks);
-    for risk in &mut risks {
-        for (place, finding) in risk.findings.iter().enumerate() {
-            finding.at.iter().for_each(|at| risk.by_entity.entry((at.kind, at.id)).or_default().push(place));
-        }
-    }
     risks
 }
 

@@ -4,6 +4,7 @@ use super::graph::{Graph, Kind, Link, LinkKind};
 use super::look::{Card, Label, Look, Row, Tone};
 use crate::collect::CollectVec;
 use crate::evaluation::numbers::{Amount, Figure};
+use crate::evaluation::rules::dismissed::is_throughput_dismissed;
 use crate::model::brief::{Or, Scheme};
 use crate::model::system::facts::{CacheView, CallView, DatasetView, QueueView, ServiceView};
 use crate::model::system::replicas::{Need, Purpose};
@@ -145,6 +146,7 @@ fn service(s: &ServiceView<'_>, figures: &Figures<'_>, is_rate_stated: bool) -> 
     let load = known.admitted.filter(|load| is_rate_stated && *load > 0.0);
     rows.extend(load.map(|load| Row::text(marked(&compact_rate(load), known.sources.any_assumed()), Tone::Plain)));
     let used = known.known_utilisation().filter(|_| load.is_some() || s.stated().util_peak().is_some());
+    let used = used.filter(|_| !is_throughput_dismissed(s.system(), &s.at));
     rows.extend(used.map(|used| Row::usage(used, known.inputs.any_assumed())));
     let is_missed = |f: &Figure| f.distance().is_some_and(|d| d > 0.0);
     let row = |(id, part, name): (&str, &str, &str)| {

@@ -102,9 +102,15 @@ impl<'a> Judge<'a> {
         system: &'a System<'a>,
         figures: &'a [Figure],
         findings: &'a FindingSummaries,
+        dismissed: &'a [FindingSummary],
         checked: &'a [Checked],
     ) -> Self {
-        let all = findings.open.iter().map(|f| (f, false)).chain(findings.waived.iter().map(|(f, _)| (f, true)));
+        let all = findings
+            .open
+            .iter()
+            .chain(dismissed)
+            .map(|f| (f, false))
+            .chain(findings.waived.iter().map(|(f, _)| (f, true)));
         let problems = all.filter(|(f, _)| f.grade().is_problem()).collect_vec();
         let mut by_kind: HashMap<PromiseKind, Vec<usize>> = HashMap::default();
         for (i, (finding, _)) in
@@ -250,6 +256,7 @@ impl<'a> Judge<'a> {
             waits_for,
             conditions,
             is_waived,
+            withdrawn: None,
         });
     }
 

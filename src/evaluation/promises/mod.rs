@@ -8,6 +8,7 @@ mod checks;
 mod conditions;
 mod consistency;
 mod data;
+mod dismissed;
 mod effects;
 mod failures;
 mod flows;
@@ -82,6 +83,8 @@ pub(crate) struct Promise {
     pub conditions: Vec<Phrase>,
     /// Whether waivers accept all findings that break it.
     pub is_waived: bool,
+    /// Its earlier state and statement, if its calculation is dismissed.
+    pub withdrawn: Option<(State, Phrase)>,
 }
 
 impl Promise {
@@ -121,11 +124,16 @@ pub(crate) struct Promises(Vec<Promise>);
 
 impl Promises {
     pub fn new(system: &System<'_>, figures: &[Figure], findings: &FindingSummaries, claims: &[Checked]) -> Self {
-        let mut judge = Judge::new(system, figures, findings, claims);
+        // The dismissed findings are judged too, because their absence would keep a promise.
+        let dismissed = dismissed::findings(system);
+        let mut judge = Judge::new(system, figures, findings, &dismissed, claims);
         for kind in KINDS {
             kind(&mut judge);
         }
         let mut all = judge.promises;
+        if system.has_dismissals() {
+            dismissed::withdraw(system, &mut all, &dismissed);
+        }
         all.order_by_key(|promise| promise.state);
         Self(all)
     }

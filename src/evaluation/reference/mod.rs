@@ -134,7 +134,7 @@ macro_rules! pages {
 /// All pages: the manuals in their order of reading, then folder by folder.
 pub static PAGES: &[Page] = pages! {
     "" => [
-        "tutorial", "glossary", "guide", "briefs", "import", "verdict", "blocks", "ci", "map", "capacity", "worksheet",
+        "tutorial", "glossary", "guide", "briefs", "import", "verdict", "blocks", "ci", "map", "capacity", "worksheet", "decisions",
         "failures", "simulate", "plan", "settings", "change", "flows", "verify", "scan", "diagnose", "generate", "mcp",
         "usage", "keys", "formats", "products", "terms", "json", "metrics", "published", "sources", "compact-mcp-list",
     ],

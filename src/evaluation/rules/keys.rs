@@ -160,7 +160,32 @@ const MANY: usize = 500;
 
 /// Runs every rule without building messages.
 pub fn keys(system: &System<'_>, figures: &[Figure], today: Option<Date>) -> FindingSummaries {
-    keys_of(system, figures, today, &|_| true)
+    let found = run_rules(system, figures, today, &|_| true);
+    let dismissed: &Vec<Finding> = system.memo.dismissed.get_or_init(|| dismissed_among(system, figures, &found));
+    let (open, waived) = settle(found, system.written(), dismissed, today);
+    FindingSummaries { open, waived }
+}
+
+fn dismissed_among(system: &System<'_>, figures: &[Figure], found: &[FindingSummary]) -> Vec<Finding> {
+    if system.has_dismissals() { super::dismissed::among(system, figures, found) } else { Vec::new() }
+}
+
+/// The findings of all rules, before any is merged, dismissed or waived.
+pub(super) fn unsettled(system: &System<'_>, figures: &[Figure]) -> Vec<FindingSummary> {
+    run_rules(system, figures, None, &|_| true)
+}
+
+/// Some of those with their text.
+pub(super) fn with_text(
+    system: &System<'_>,
+    figures: &[Figure],
+    found: &[FindingSummary],
+    wanted: &[&FindingSummary],
+) -> Vec<Finding> {
+    if wanted.is_empty() {
+        return Vec::new();
+    }
+    in_full(system, figures, None, &FindingSummaries { open: found.to_vec(), waived: Vec::new() }, wanted)
 }
 
 /// The contradictions of a brief and the findings of one rule; other findings may be missing. `with_promises` adds those
@@ -173,19 +198,22 @@ pub(super) fn errors_and(
     today: Option<Date>,
 ) -> FindingSummaries {
     let contradicts = |r: &Rule| r.severity == Severity::Error && !r.reports_missing();
-    keys_of(system, figures, today, &|r| {
+    let found = run_rules(system, figures, today, &|r| {
         let is_needed = rule.looks_back || r == rule || contradicts(r) || ABSORBING.contains(r.id);
         // Rules that look back are silent about a cause that an earlier rule reports.
         if r == &super::CONTRADICTED && r != rule { with_promises } else { is_needed || !r.breaks.is_empty() }
-    })
+    });
+    let dismissed = dismissed_among(system, figures, &found);
+    let (open, waived) = settle(found, system.written(), &dismissed, today);
+    FindingSummaries { open, waived }
 }
 
-fn keys_of(
+fn run_rules(
     system: &System<'_>,
     figures: &[Figure],
     today: Option<Date>,
     wanted: &(dyn Fn(&Rule) -> bool + Sync),
-) -> FindingSummaries {
+) -> Vec<FindingSummary> {
     let out = Out::with(figures, today, Detail::Keys);
     let run = |rule: &'static Rule, before: Vec<FindingSummary>| {
         if !wanted(rule) {
@@ -227,8 +255,7 @@ fn keys_of(
         })
     };
     super::course::join(system, None, Some(&mut found));
-    let (open, waived) = settle(found, system.written(), today);
-    FindingSummaries { open, waived }
+    found
 }
 
 /// The requested findings in full, in the requested order. `known` holds the summaries of all findings.

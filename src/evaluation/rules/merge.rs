@@ -12,9 +12,9 @@ use super::out::{Detail, Finding, Out};
 use super::rule::{Rule, Waivable};
 use super::run::waives;
 use super::verdict::rank;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
 use crate::evaluation::numbers::Figure;
-use crate::model::brief::{Brief, Date};
+use crate::model::brief::{Brief, Date, Dismissal, Id, names_finding};
 use crate::model::system::{FieldRef, System};
 use crate::order::Order;
 
@@ -66,7 +66,13 @@ pub(super) fn merged_into(findings: &[&dyn Located]) -> Vec<Option<usize>> {
 }
 
 /// The open findings, and the waived ones with the row of their waiver.
-pub(super) fn settle<T: Located>(found: Vec<T>, brief: &Brief, today: Option<Date>) -> (Vec<T>, Vec<(T, usize)>) {
+/// A dismissed finding is in neither list, and takes those with it that report the same cause.
+pub(super) fn settle<T: Located>(
+    found: Vec<T>,
+    brief: &Brief,
+    dismissed: &[Finding],
+    today: Option<Date>,
+) -> (Vec<T>, Vec<(T, usize)>) {
     let merged = merged_into(&found.iter().map(|f| f as &dyn Located).collect_vec());
     let mut rows: Vec<Option<usize>> = found.iter().map(|f| waiver_row(f, brief, today)).collect_vec();
     // A waiver accepts the cause, so it also covers the finding that now reports it, unless that one is worse.
@@ -81,6 +87,7 @@ pub(super) fn settle<T: Located>(found: Vec<T>, brief: &Brief, today: Option<Dat
     let (mut open, mut waived) = (Vec::new(), Vec::new());
     for ((finding, into), row) in found.into_iter().zip(merged).zip(rows) {
         match (row, into) {
+            _ if dismissed.iter().any(|own| own.rule == finding.rule() && own.at == finding.at()) => {}
             (Some(row), _) => waived.push((finding, row)),
             (None, None) => open.push(finding),
             (None, Some(_)) => {}
@@ -91,8 +98,23 @@ pub(super) fn settle<T: Located>(found: Vec<T>, brief: &Brief, today: Option<Dat
     (open, waived)
 }
 
-pub(super) fn is_waived(finding: &dyn Located, brief: &Brief, today: Option<Date>) -> bool {
-    waiver_row(finding, brief, today).is_some()
+/// Whether a waiver accepts a finding, or a dismissal names it.
+pub(super) fn is_set_aside(finding: &dyn Located, brief: &Brief, today: Option<Date>) -> bool {
+    let names = |dismissal: &Dismissal| names_finding(dismissal.id(), &key_text(finding.rule(), finding.at()));
+    waiver_row(finding, brief, today).is_some() || brief.dismissal.iter().any(names)
+}
+
+/// The first risk of the author that stands for a finding.
+pub(crate) fn covering_risk(brief: &Brief, rule: &Rule, at: &[FieldRef]) -> Option<Id> {
+    let check = at.first().filter(|at| at.kind == "check").map(FieldRef::name);
+    for (id, risk) in &brief.risk {
+        if check.is_some_and(|check| risk.has_check(check))
+            || risk.findings.elements().any(|name| names_finding(name, &key_text(rule, at)))
+        {
+            return Some(*id);
+        }
+    }
+    None
 }
 
 fn waiver_row(finding: &dyn Located, brief: &Brief, today: Option<Date>) -> Option<usize> {

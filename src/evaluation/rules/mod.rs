@@ -11,6 +11,7 @@ mod clocks;
 mod consistency;
 pub(crate) mod course;
 mod deadlines;
+pub(crate) mod dismissed;
 mod durability;
 mod essential;
 mod experiments;
@@ -68,7 +69,7 @@ pub(crate) use transactions::saga;
 
 pub use grouped::{Answer, Answers, Group, Listed, answers, by_rule, worst};
 pub use keys::{FindingSummaries, FindingSummary, Places, check_first, in_full, keys, moved};
-pub(crate) use merge::reporting;
+pub(crate) use merge::{covering_risk, reporting};
 pub use out::{Detail, Finding, NotJudged, Out};
 pub use rule::{Rule, Severity, UNPLANNED, UNSTATED, Waivable};
 pub(crate) use run::check_only;

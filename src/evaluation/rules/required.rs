@@ -70,6 +70,14 @@ fn moot(w: &System<'_>, at: &FieldRef) -> bool {
             is_write && d.operations().any(|o| o.reads() && o.stated().consistency().is_some())
         }),
         ("dataset", "rpo" | "rto") => w.cache(id).is_some() && w.dataset(id).is_some_and(|d| d.is_cache()),
+        ("risk", "text") => {
+            w.stated().risk().get(id).is_some_and(|own| own.headline.is_some() || own.findings.is_some())
+        }
+        // The checks of a risk show whether it needs a decision.
+        ("risk", "mitigation") => {
+            at.id.is_some_and(|id| w.written().has_decided(id))
+                || w.stated().risk().get(id).is_some_and(|own| own.checks.is_some())
+        }
         // Objectives are goals that can be measured.
         ("goal", "") => !w.stated().slo().is_empty(),
         ("dataset", "partitioning.shard_key")
@@ -149,7 +157,7 @@ pub(super) fn each(w: &System<'_>, all: bool, found: &mut dyn FnMut(RequestedFie
     }
     let mut walk = Walk { w, all, retried: OnceCell::new(), found };
     walk.record(&PLAN, &FieldRef::single("", ""), w.used());
-    let measured = w.stated().goal().values().any(|g| g.measure.is_some() && g.target.is_some());
+    let measured = w.stated().goal().values().any(|g| g.checks.is_some() || g.measure.is_some() && g.target.is_some());
     if !measured && let Some((id, goal)) = w.stated().goal().iter().next() {
         let field = if goal.measure.is_some() { "target" } else { "measure" };
         found(RequestedField { at: FieldRef::entity("goal", id).field(field), met: false, usual: "" });

@@ -1,8 +1,9 @@
-//! Runs every rule, drops redundant findings, applies waivers, and orders the rest.
+//! Runs every rule, drops redundant and dismissed findings, applies waivers, and orders the rest.
 
 use foldhash::HashSet;
 
 use super::RULES;
+use super::dismissed::dismissed;
 use super::merge::settle;
 use super::out::{Finding, NotJudged, Out};
 use super::required::external;
@@ -98,7 +99,7 @@ pub fn check(system: &System<'_>, figures: &[Figure], today: Option<Date>) -> Re
         super::fix::order(finding, system);
     }
     answerable(system, &mut out.not_judged);
-    let (open, waived) = settle(out.findings, system.written(), today);
+    let (open, waived) = settle(out.findings, system.written(), dismissed(system), today);
     Report { open, waived, not_judged: out.not_judged }
 }
 
@@ -111,7 +112,7 @@ pub(crate) fn check_only(system: &System<'_>, rules: impl Iterator<Item = &'stat
     for finding in &mut out.findings {
         super::fix::order(finding, system);
     }
-    settle(out.findings, system.written(), None).0
+    settle(out.findings, system.written(), &[], None).0
 }
 
 /// Drops requests for the internals of external services, which the author cannot know.

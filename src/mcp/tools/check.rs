@@ -23,8 +23,8 @@ pub(super) static CHECK: Tool = Tool {
         BRIEF,
         optional(
             "scope",
-            Kind::Word(|| vec!["design", "advice", "review", "promises", "failures"]),
-            "design (default) lists the problems of the system, advice the possible improvements, promises all promises with their evidence, failures what users see if any part fails, and review the answers, \
+            Kind::Word(|| vec!["design", "advice", "review", "promises", "failures", "statements"]),
+            "design (default) lists the problems of the system, advice the possible improvements, promises all promises with their evidence, failures what users see if any part fails, statements what `set` can dismiss, and review the answers, \
              tests and alerts that are missing.",
         ),
         super::AT,
@@ -42,6 +42,11 @@ fn run(call: &Call) -> Outcome {
     if scope == "failures" {
         let (rows, following) = call.page(&facts.failures().iter().collect_vec(), |row| json!(row.sentence()))?;
         return done(json!({ "verdict": verdict(&facts), "failures": rows, "next": following }));
+    }
+    if scope == "statements" {
+        let offers = facts.offers();
+        let (rows, following) = call.page(&offers, |own| json!({ "id": own.id, "text": own.text.as_str() }))?;
+        return done(json!({ "statements": rows, "next": following }));
     }
     let report = facts.report();
     let in_scope = report.open.iter().filter(|f| scope_of(f) == scope);
@@ -63,15 +68,18 @@ fn run(call: &Call) -> Outcome {
     let advice = advice.iter().map(|group| format!("{} {}", group[0].rule.id, group[0].rule.title));
     let is_listed = |promise: &&Promise| scope == "promises" || scope == "design" && promise.state != State::Kept;
     let promises = facts.promises().all().iter().filter(is_listed);
+    let (dismissals, notices) = facts.dismissals();
     let body = json!({
         "not_stated": first(unstated.iter().flat_map(|f| &f.at).map(ToString::to_string), 4 * LISTED),
         "findings": findings,
         "change": rules::course::Summary::new(&facts.system(), &report.open).map(|own| own.sentences()),
         "promises": first(promises.map(|p| format!("{}: {} ({})", p.state.words(), p.text, p.reason())), if scope == "promises" { 4 * LISTED } else { LISTED }),
         "limits": if scope == "design" { first(facts.limits().lines().map(Phrase::into_string), 2 * LISTED) } else { Vec::new() },
-        "first_limit": facts.capacity().first_limit.as_ref().filter(|_| scope == "design"),
+        "first_limit": facts.first_limit().filter(|_| scope == "design").map(Phrase::into_string),
         "advice": first(advice, LISTED),
         "waived": first(report.waived.iter().map(|(f, _)| f.key()), LISTED),
+        "dismissed": first(dismissals.iter().filter(|own| own.is_in_effect).map(|own| format!("{}: {}", own.id, own.because)), LISTED),
+        "notices": first(notices.iter().map(|own| format!("{}: {}", own.path, own.text)), LISTED),
         "not_checked": unchecked,
         "next": following,
     });
@@ -87,13 +95,16 @@ fn scope_of(finding: &Finding) -> &'static str {
 }
 
 fn finding(f: &Finding, facts: &Assessment, lines: &Lines<'_>) -> Value {
-    let fixes = facts.fixes(&f.key());
+    let risk = rules::covering_risk(facts.brief(), f.rule, &f.at);
+    // The decision of the author replaces the suggestions.
+    let fixes = if risk.is_some_and(|id| facts.brief().has_decided(id)) { Vec::new() } else { facts.fixes(&f.key()) };
     let fixes = fixes.iter().take(FIXES).map(|fix| compact(json!({ "text": fix.says(), "edits": fix.edits })));
     compact(json!({
         "key": f.key(),
         "grade": f.grade().word(),
         "title": f.rule.title,
         "text": f.text,
+        "risk": risk.map(|id| id.text()),
         "phase": f.phase().map(|id| id.text()),
         "counterexample": f.story().map(Story::sentences),
         "line": report::finding::position(f, lines).map(|(line, _)| line),

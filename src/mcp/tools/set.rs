@@ -30,6 +30,7 @@ pub(super) static SET: Tool = Tool {
             Kind::Objects,
             "Edits as other tools return them: {op: set or append, path, value}, {op: unset, path}, {op: rename, path, to}.",
         ),
+        optional("dismiss", Kind::Text, "A statement or the number of a risk that does not apply; needs a reason."),
         optional("reason", Kind::Text, "The evidence, such as a file and line. It is noted with each value."),
         super::AT,
     ],
@@ -39,7 +40,8 @@ pub(super) static SET: Tool = Tool {
 fn run(call: &Call) -> Outcome {
     let arguments = &call.arguments;
     let (values, listed) = (arguments.object("values").filter(|values| !values.is_empty()), arguments.list("edits"));
-    if values.is_none() && listed.is_empty() {
+    let dismissed = arguments.text("dismiss");
+    if values.is_none() && listed.is_empty() && dismissed.is_none() {
         return Err(Failure::new("there is nothing to set").hint("give values, edits or both"));
     }
     let source = arguments.text("source").and_then(|word| word.parse().ok()).unwrap_or(NoteSource::Agent);
@@ -47,6 +49,11 @@ fn run(call: &Call) -> Outcome {
     edits::check_reason(reason)?;
     let (after, before) = call.change(|loaded| {
         let mut all = edits::read(&loaded.brief, values, listed)?;
+        if let Some(name) = dismissed {
+            // The statement is that of the brief with the new values.
+            let facts = assessment::of_own(loaded.edited(&all)?.brief, Some(call.today));
+            all.extend(facts.with_results(|results| results.dismiss(name, reason)).map_err(Failure::new)?);
+        }
         edits::attribute(&loaded.brief, &mut all, source, reason);
         Ok((all, loaded.brief.clone()))
     })?;

@@ -226,7 +226,9 @@ pub(crate) fn without(brief: &Brief, path: &str) -> Vec<Edit> {
                 if inside(&at) {
                     continue; // The reference is inside the removed entity.
                 }
-                let row = ["open_question", "skipped", "waiver"].iter().any(|r| at.starts_with(&format!("{r}[")));
+                let row = ["open_question", "skipped", "waiver", "dismissal"]
+                    .iter()
+                    .any(|r| at.starts_with(&format!("{r}[")));
                 if row {
                     rows.push(at.split('.').next().unwrap_or_default().to_owned());
                     continue;
@@ -376,7 +378,7 @@ impl Change<'_> {
 
     fn path_like(&self, text: &str) -> Option<String> {
         let rest = text.strip_prefix(self.path)?;
-        (rest.is_empty() || rest.starts_with(['.', '['])).then(|| format!("{}{rest}", self.renamed))
+        (rest.is_empty() || rest.starts_with(['.', '[', '#'])).then(|| format!("{}{rest}", self.renamed))
     }
 
     /// The new text of a reference to the renamed entity.
@@ -404,8 +406,8 @@ impl Change<'_> {
             Ty::Form { name: "a zone", .. } => self.zone(text),
             Ty::Form { name: "a dataset, a service or a zone", .. } => self.zone(text).or_else(|| self.path_like(text)),
             Ty::Form { name: "an entity" | "a path", .. } => self.path_like(text),
-            Ty::Form { name: "a finding", .. } => {
-                let (rule, at) = text.split_once('/')?;
+            Ty::Form { name: "a finding" | "a statement", .. } => {
+                let Some((rule, at)) = text.split_once('/') else { return self.path_like(text) };
                 let parts: Vec<String> =
                     at.split('+').map(|p| self.path_like(p).unwrap_or_else(|| p.to_owned())).collect_vec();
                 let new = format!("{rule}/{}", parts.join("+"));

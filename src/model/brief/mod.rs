@@ -4,6 +4,7 @@ pub(crate) mod callee;
 pub(crate) mod catalogue;
 pub(crate) mod comments;
 pub mod constraints;
+mod decisions;
 mod declaration;
 mod differences;
 pub mod edit;
@@ -39,6 +40,7 @@ pub mod validate_edits;
 pub mod words;
 pub(crate) mod worksheet;
 
+pub(crate) use decisions::names_finding;
 pub use differences::{Difference, differences};
 pub(crate) use edit::with_edits;
 pub use edit::{Edit, apply, unresolved};

@@ -117,6 +117,8 @@ targets! {
     ToMove = ["move"];
     /// A check of the author.
     ToCheck = ["check"];
+    /// A risk of the author.
+    ToRisk = ["risk"];
     /// A change.
     ToChange = ["change"];
     /// A service or a call: where a queue, cache or limiter sits.
@@ -139,6 +141,8 @@ targets! {
     ToPath = ["path"] form "a path", "dataset.orders.rpo";
     /// A finding, written RULE/ENTITY.
     ToFinding = ["finding"] form "a finding", "RTY-01/call.gateway-orders";
+    /// A calculated statement. Only the results show whether it exists.
+    ToStatement = [] form "a statement", "hangs/service.billing";
     /// A dataset, a service, or any text.
     ToAnything = [] form "a dataset, a service or a text", "orders";
     /// A quorum expression over named nodes.

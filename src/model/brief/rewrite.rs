@@ -138,7 +138,7 @@ pub(super) fn is_table(path: &str) -> bool {
 
 /// Whether a path is written as `[[rows]]`.
 fn is_rows(path: &str) -> bool {
-    matches!(path, "open_question" | "skipped" | "waiver" | "review_note" | "review" | "option")
+    matches!(path, "open_question" | "skipped" | "waiver" | "dismissal" | "review_note" | "review" | "option")
 }
 
 fn syntax(error: &toml_edit::TomlError) -> Error {

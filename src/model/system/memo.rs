@@ -3,7 +3,7 @@
 
 use std::any::Any;
 use std::hash::Hash;
-use std::sync::{Mutex, OnceLock, PoisonError};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use foldhash::{HashMap, HashSet};
 
@@ -115,6 +115,8 @@ pub(crate) struct Memo {
     pub changed_worksheet: AnyCell,
     /// The table of limits.
     pub limits: AnyCell,
+    /// The findings that the author has dismissed. A copy of the brief with other texts shares them.
+    pub dismissed: Arc<AnyCell>,
     /// The zones of each service.
     pub placements: OnceLock<Vec<Option<Vec<Id>>>>,
     /// The outcome of each event for each dataset.

@@ -11,6 +11,7 @@ pub(crate) mod clients;
 mod completed;
 pub(crate) mod consistency_levels;
 pub(crate) mod consumers;
+pub(crate) mod dismissals;
 pub(crate) mod distance;
 pub mod fact;
 pub mod facts;

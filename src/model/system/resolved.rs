@@ -32,6 +32,8 @@ pub struct System<'a> {
     pub(crate) simulates: Simulates,
     /// The number of verdicts that share one budget of simulation with this one, itself included.
     pub(crate) sharing: u64,
+    /// Whether it is a trial of a change. A dismissal then holds, although its inputs differ.
+    pub(crate) is_variant: bool,
     pub(crate) memo: Arc<Memo>,
     pub(crate) searches: Searches,
 }
@@ -142,6 +144,7 @@ impl<'a> System<'a> {
             defers_searches: false,
             simulates: Simulates::Fully,
             sharing: 1,
+            is_variant: false,
             memo: Arc::default(),
             searches: Searches::default(),
         }
@@ -158,6 +161,7 @@ impl<'a> System<'a> {
             defers_searches: false,
             simulates: Simulates::Fully,
             sharing: 1,
+            is_variant: false,
             memo: Arc::default(),
             searches: Searches::default(),
         }

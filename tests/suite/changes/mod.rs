@@ -153,7 +153,7 @@ fn the_document_has_the_phases_and_no_topic_without_values() {
     assert_eq!(folder.write("a.brief.toml", LAUNCH).run(&["export"]).code, 0);
     let text = folder.read("docs/a.md");
     assert!(!text.contains("Replication") && !text.contains("**CAP stance"), "{text}");
-    assert!(text.contains("### Capacity") && text.contains("| `grow` | Change the service `api`"), "{text}");
+    assert!(text.contains("### Limits") && text.contains("| `grow` | Change the service `api`"), "{text}");
 }
 
 #[test]

@@ -107,8 +107,9 @@ pub fn document(app: &App) -> String {
     app.session.sheet_of_paper().files().swap_remove(0).1
 }
 
+/// Asserts on the document with all its rows.
 pub fn assert_documents(app: &App, parts: &[&str]) {
-    let text = app.session.sheet_of_paper().markdown();
+    let text = crate::page::unabridged(&app.session.doc.text().unwrap());
     let lacking: Vec<_> = parts.iter().filter(|part| !text.contains(**part)).collect();
     assert!(lacking.is_empty(), "no {lacking:?}:\n{text}");
 }

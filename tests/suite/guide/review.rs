@@ -89,7 +89,7 @@ fn a_guarantee_without_evidence_is_a_requirement_and_no_fact() {
 fn a_missing_answer_is_no_risk() {
     for more in ["", "change.ship = { kind = 'code', target = ['shipper'] }\n", "dataset.bills = {}\n"] {
         let document = exported(more);
-        assert!(document.contains("**No risk was found in the stated values.**"), "{document}");
+        assert!(document.contains("no risk was found in the stated values.**"), "{document}");
     }
 }
 
@@ -97,7 +97,8 @@ fn a_missing_answer_is_no_risk() {
 fn the_rate_of_a_queue_is_the_capacity_of_its_consumer() {
     let document = exported("");
     assert!(
-        document.contains("can process 800/s") && !document.to_lowercase().contains("capacity of `shipper`"),
+        document.contains("`shipper` runs out of capacity first, at 1.6 times today's peak")
+            && !document.to_lowercase().contains("capacity of `shipper`"),
         "{document}"
     );
 }

@@ -3,7 +3,7 @@
 use super::{FAILOVER, brief};
 use crate::cli_support::Sandbox;
 use crate::examples::{assert_has, assert_lacks};
-use crate::page::document_of;
+use crate::page::unabridged;
 
 #[test]
 fn the_document_check_and_fix_agree_on_a_fix_that_leaves_advice() {
@@ -16,7 +16,7 @@ fn the_document_check_and_fix_agree_on_a_fix_that_leaves_advice() {
         let folder = Sandbox::new();
         let checked = folder.write("a.brief.toml", &text).run(&["check"]).out;
         let fixed = folder.run(&["fix", "--rule", "RTY-02"]).ok();
-        for output in [&document_of(&text), &checked, &fixed] {
+        for output in [&unabridged(&text), &checked, &fixed] {
             assert_has(output, &["set a retry budget of 10% on both calls"]);
             assert_lacks(output, &["fix: retry only at", "*Fix:* retry only at", "weakens a requirement"]);
         }
@@ -67,7 +67,7 @@ fn no_request_waits_for_the_broker_after_the_fix_of_a_dual_write() {
         );
         let folder = Sandbox::new();
         folder.write("a.brief.toml", &brief(&[], &more)).run(&["fix", "--rule", "TXN-02"]).ok();
-        let document = document_of(&folder.read("a.brief.toml"));
+        let document = unabridged(&folder.read("a.brief.toml"));
         assert_has(&document, &["outages of `tracker` and `parcels` share"]);
         assert_lacks(&document, &["beside the outbox"]);
     }

@@ -3,7 +3,7 @@
 use super::document;
 use crate::cli_support::Sandbox;
 use crate::examples::{assert_has, assert_lacks};
-use crate::page::document_of;
+use crate::page::unabridged;
 use crate::support::sweep::sample;
 
 /// A queue replaces the call to a provider that is too small.
@@ -60,7 +60,7 @@ fn pooled(accepted: u32, rpo: &str) -> String {
 #[test]
 fn a_problem_of_one_phase_is_prevented_in_the_phase_before() {
     for accepted in sample([310, 330, 350], 1) {
-        let text = document_of(&pooled(accepted, "1min"));
+        let text = unabridged(&pooled(accepted, "1min"));
         assert_has(&text, &["**Broken** during the rollout", "*Fix:* already in phase `standby`, limit the pool"]);
         assert_lacks(&text, &["not enough", "contradict"]);
     }
@@ -104,7 +104,7 @@ fn a_move_to_another_database_asks_about_its_differences() {
             "[dataset.next]\n{target}\nadded = 'all'\n[move.rows]\nfrom = 'parcels'\nto = 'next'\n[phase.all]\norder = 1"
         );
         let brief = super::brief(&[("postgresql", source), ("rpo = \"0s\"", "removed = 'all'")], &more);
-        assert_eq!(document_of(&brief).contains("Are the schema and all queries tested on"), differs, "{target}");
+        assert_eq!(unabridged(&brief).contains("Are the schema and all queries tested on"), differs, "{target}");
         let sandbox = Sandbox::new();
         sandbox.write("a.brief.toml", &brief);
         let plan = sandbox.run(&["plan", "a.brief.toml", "--rollout", "--json"]).out;

@@ -2,7 +2,7 @@
 
 use super::{FAILOVER, SCHEME, document};
 use crate::examples::{assert_has, assert_lacks};
-use crate::page::document_of;
+use crate::page::unabridged;
 
 #[test]
 fn only_the_maximum_lag_bounds_the_lost_writes() {
@@ -111,7 +111,7 @@ fn the_question_on_an_irreversible_phase_asks_only_what_is_open() {
 
 #[test]
 fn the_change_list_marks_a_rollback_that_loses_data() {
-    let text = document_of(include_str!("../../data/rules/ROL-11/fires.brief.toml"));
+    let text = unabridged(include_str!("../../data/rules/ROL-11/fires.brief.toml"));
     let row = text.lines().find(|line| line.starts_with("| Move the data")).unwrap();
     assert_has(row, &["** (risk "]);
 }

@@ -195,7 +195,7 @@ fn slow_consumers_get_a_number_of_instances_and_leave_the_requests_alone() {
     // 80/s at 90% utilisation of two zones out of three need 134/s, in three equal zones.
     for (replicas, each, needed) in sample([(3, 20, 9), (6, 10, 15), (3, 25, 6)], 1) {
         let worker = format!("replicas = {replicas}\ninstance_capacity = '{each}/s'");
-        let text = crate::page::document_of(&jobs(QUEUE, &worker, ""));
+        let text = crate::page::unabridged(&jobs(QUEUE, &worker, ""));
         assert_has(&text, &[&format!("run {needed} instances"), "Holds only with at most"]);
         assert_lacks(&text, &["| Not checked", "For `jobs`, the wait", "have to carry more"]);
     }
@@ -223,7 +223,10 @@ fn the_late_messages_of_a_peak_are_counted_against_the_budget() {
     assert_has(&record, &["**no**  | after a burst, the wait in jobs is 100min"]);
     assert_has(
         &text,
-        &["5 min | **Broken**: one peak uses at least 198% of the error budget of 30 days (risk 2)", "**Two risks"],
+        &[
+            "5 min | **Broken**: one peak uses at least 198% of the error budget of 30 days (risk 2)",
+            "**Not ready: two risks",
+        ],
     );
 }
 
@@ -231,7 +234,7 @@ fn the_late_messages_of_a_peak_are_counted_against_the_budget() {
 fn an_overload_that_fails_requests_comes_before_one_that_delays_messages() {
     for (name, part) in [("tax", "external = true"), ("zip", "replicas = 3"), ("auth", "")] {
         let more = format!("[service.{name}]\n{part}\ncapacity = '700/s'\n[call.c]\nfrom = 'tracker'\nto = '{name}'");
-        let text = crate::page::document_of(&jobs(QUEUE, "replicas = 3\ninstance_capacity = '20/s'", &more));
+        let text = crate::page::unabridged(&jobs(QUEUE, "replicas = 3\ninstance_capacity = '20/s'", &more));
         assert_has(
             &text,
             &[&format!("2. **The peak load overloads `{name}`"), "3. **The peak load overloads `worker`"],
@@ -244,7 +247,7 @@ fn consumers_that_only_match_the_mean_rate_never_catch_up() {
     // Without a zone, two of three instances are left for a mean of 40/s.
     for (threads, catches_up) in sample([(3, false), (4, false), (5, true)], 1) {
         let limit = format!("[limit.t]\nservice = 'worker'\nkind = 'threads'\nscope = 'instance'\nlimit = {threads}");
-        let text = crate::page::document_of(&jobs(QUEUE, "replicas = 3", &limit));
+        let text = crate::page::unabridged(&jobs(QUEUE, "replicas = 3", &limit));
         assert_eq!(text.contains("this only delays messages"), catches_up, "{text}");
     }
 }
@@ -266,7 +269,7 @@ fn the_limit_of_a_provider_is_a_share_of_the_peak_that_consumers_have_not_held_b
         let provider = format!(
             "[service.sms]\nexternal = true\ncapacity = '{limit}/s'\n[call.notify]\nfrom = 'worker'\nto = 'sms'"
         );
-        let text = crate::page::document_of(&jobs("kind = 'broker_queue'\nconsumers = 12", "replicas = 6", &provider));
+        let text = crate::page::unabridged(&jobs("kind = 'broker_queue'\nconsumers = 12", "replicas = 6", &provider));
         assert_has(&text, &[&format!("`sms` reaches its rate limit first, at {share}% of today's peak")]);
     }
 }

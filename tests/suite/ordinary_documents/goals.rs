@@ -2,7 +2,7 @@
 
 use super::document;
 use crate::examples::assert_has;
-use crate::page::{document_of, exported};
+use crate::page::{exported, unabridged};
 
 #[test]
 fn a_time_limit_without_its_percentile_stays_a_goal() {
@@ -15,7 +15,7 @@ fn a_time_limit_without_its_percentile_stays_a_goal() {
 #[test]
 fn an_rpo_without_any_replication_names_the_default_that_breaks_it() {
     for product in ["postgresql", "mysql"] {
-        let text = document_of(&format!("schema = 6\ndataset.db = {{ product = '{product}', rpo = '0s' }}"));
+        let text = unabridged(&format!("schema = 6\ndataset.db = {{ product = '{product}', rpo = '0s' }}"));
         assert_has(&text, &["no replication is stated, and by default"]);
     }
 }

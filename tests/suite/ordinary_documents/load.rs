@@ -159,7 +159,7 @@ fn a_lost_region_takes_only_the_writes_that_it_accepted() {
              client_regions = {{ east = '{east}%', west = '{}%' }}
              [dataset.saves]\nrpo = '1s'\n[dataset.saves.replication]\nscheme = 'multi_leader_lww'\nn = 2
              placement = ['east/a', 'west/a']\nasync_lag.p99 = '2s'", 100 - east);
-        assert_has(&super::document_of(&brief), &[&format!("= {lost} writes")]);
+        assert_has(&super::unabridged(&brief), &[&format!("= {lost} writes")]);
     }
 }
 
@@ -176,7 +176,7 @@ fn requests_that_a_cache_answers_wait_for_a_thread_too() {
              cache.rooms = {{ on = 'app', store = 'db', hit_ratio = '{hits}%' }}
              limit.threads = {{ service = 'app', kind = 'threads', scope = 'instance', limit = {threads}, waits = true }}"
         );
-        assert_has(&super::document_of(&brief), &["At the peak, all requests wait for a thread after"]);
+        assert_has(&super::unabridged(&brief), &["At the peak, all requests wait for a thread after"]);
     }
 }
 
@@ -195,8 +195,8 @@ fn a_lost_zone_counts_only_the_active_instances() {
              sites = [{{ place = 'east/*', replicas = {instances} }}, {{ place = 'west/*', replicas = 1, standby = true }}]"
         )
         };
-        assert_has(&super::document_of(&brief(500)), &["Losing 1 of 3 zones"]);
-        let text = super::document_of(&brief(100));
+        assert_has(&super::unabridged(&brief(500)), &["Losing 1 of 3 zones"]);
+        let text = super::unabridged(&brief(100));
         assert_has(&text, &[&format!("{share} of the requests fail until traffic moves")]);
         let drawn: usize =
             text.lines().filter(|line| line.starts_with('│')).map(|line| line.matches("api").count()).sum();

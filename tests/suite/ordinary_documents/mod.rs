@@ -15,7 +15,7 @@ mod lost_quorum;
 mod regions;
 mod replication_fixes;
 
-use crate::page::document_of;
+use crate::page::unabridged;
 
 const TRACKER: &str = r#"
 schema = 6
@@ -50,6 +50,7 @@ fn brief(changes: &[(&str, &str)], more: &str) -> String {
     text + more
 }
 
+/// With all its rows.
 fn document(changes: &[(&str, &str)], more: &str) -> String {
-    document_of(&brief(changes, more))
+    unabridged(&brief(changes, more))
 }

@@ -1,7 +1,7 @@
 //! A system in three regions with three zones each.
 
 use crate::examples::{assert_has, assert_lacks};
-use crate::page::document_of;
+use crate::page::unabridged;
 use crate::support::sweep::sample;
 
 const LEDGER: &str = r#"
@@ -26,7 +26,7 @@ replication = { voters = 5, leader_home = "east/a", placement = ["east/a", "east
 "#;
 
 fn ledger(changes: &[(&str, &str)]) -> String {
-    document_of(&changes.iter().fold(LEDGER.to_owned(), |text, (old, new)| text.replace(old, new)))
+    unabridged(&changes.iter().fold(LEDGER.to_owned(), |text, (old, new)| text.replace(old, new)))
 }
 
 #[test]

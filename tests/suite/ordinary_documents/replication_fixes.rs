@@ -4,7 +4,7 @@ use dsbench::rules::{best_fix, check_brief};
 
 use super::{FAILOVER, SCHEME, brief};
 use crate::examples::{assert_has, assert_lacks};
-use crate::page::document_of;
+use crate::page::unabridged;
 
 const NO_LOSS: &str = "rpo = \"0s\"";
 const OWN_WRITES: &str = "operation.get = { kind = 'read', consistency = ['ryw'] }\noperation.put.kind = 'write'";
@@ -99,7 +99,10 @@ fn a_single_replica_grows_in_the_way_of_its_product() {
 fn two_replicas_with_quorums_get_a_third_in_the_free_zone() {
     for (product, rule) in [("etcd", "QUO-07"), ("cockroachdb", "QUO-07"), ("cassandra", "CON-05")] {
         let text = store(product, 2, OWN_WRITES, "");
-        assert_has(&document_of(&text), &["**One risk needs", complete_fix(&text, rule).split(" (").next().unwrap()]);
+        assert_has(
+            &unabridged(&text),
+            &["ne risk needs a decision.**", complete_fix(&text, rule).split(" (").next().unwrap()],
+        );
     }
 }
 
@@ -132,7 +135,7 @@ fn no_fix_needs_a_feature_that_the_product_lacks() {
         (store("dynamodb_global_tables", 3, ORDERED, ""), "to one site", "consensus"),
     ];
     for (text, wanted, lacking) in cases {
-        let document = document_of(&text);
+        let document = unabridged(&text);
         assert_has(&document, &[wanted]);
         assert_lacks(&document, &[lacking]);
     }

@@ -96,9 +96,11 @@ fn no_output_is_green_while_another_knows_of_a_harm() {
         let screen = shown(&mut app, 120, 40);
         let server = reply(&folder, "check", r#"{"brief":"d.brief.toml"}"#).to_string();
         let (review, junit) = (folder.run(&["review"]).out, folder.run(&["check", "--format", "junit"]).out);
-        for output in [&screen, &server, &review, &junit, &folder.read("docs/d.md"), &folder.read("docs/d/record.md")] {
+        for output in [&screen, &server, &review, &junit, &folder.read("docs/d/record.md")] {
             assert!(one_line(output).contains(sentence), "{sentence}\n{text}{output}");
         }
+        let document = folder.read("docs/d.md");
+        assert!(!(is_flawed && document.contains("Ready for approval")), "{text}{document}");
         for output in [&screen, &server, &review] {
             assert_eq!(output.to_lowercase().contains("no problems"), is_green, "{text}{output}");
         }

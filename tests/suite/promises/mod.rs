@@ -302,7 +302,8 @@ fn the_document_states_no_default_as_a_fact() {
     );
     assert_eq!(folder.run(&["export"]).code, 0);
     let document = folder.read("docs/shop.md");
-    assert!(document.lines().any(|line| line == "| `orders` | PostgreSQL | not stated | not stated |"), "{document}");
+    assert!(document.lines().any(|line| line == "| `orders` | PostgreSQL |"), "{document}");
+    assert!(document.contains("Not stated: the replication of `orders`."), "{document}");
     assert!(
         !["three replicas", "3 replicas", "acknowledges"].iter().any(|claim| document.contains(claim)),
         "{document}"

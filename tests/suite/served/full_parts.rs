@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::{assert_says, finding, json, promise, row};
-use crate::page::document_of;
+use crate::page::unabridged;
 
 const MACHINE: &str = "instance/service.orders";
 
@@ -204,8 +204,8 @@ fn a_store_that_is_exactly_full_is_an_error_and_has_no_headroom() {
         let brief = with_back(store, 600);
         let risk = row(&brief, "peak")["risk"].as_str().unwrap().to_owned();
         assert_eq!(finding(&brief, &risk).unwrap().0, "error", "{risk}: {store}");
-        assert!(document_of(&brief).contains("600/s: no headroom"), "{store}");
-        assert!(!document_of(&with_back(store, 900)).contains("no headroom"), "{store}");
+        assert!(unabridged(&brief).contains("600/s: no headroom"), "{store}");
+        assert!(!unabridged(&with_back(store, 900)).contains("no headroom"), "{store}");
     }
 }
 

@@ -69,7 +69,7 @@ fn a_wait_for_an_optional_call_can_miss_a_latency_objective() {
         )
     };
     assert_says(&row(&brief("1s"), "hangs/service.recs")["users"], "miss the objective of 500ms");
-    assert!(crate::page::document_of(&brief("1s")).contains("miss the objective of 500 ms"));
+    assert!(crate::page::unabridged(&brief("1s")).contains("miss the objective of 500 ms"));
     assert!(!row(&brief("200ms"), "hangs/service.recs")["users"].to_string().contains("objective"));
 }
 

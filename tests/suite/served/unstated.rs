@@ -4,7 +4,7 @@ use serde_json::json;
 
 use super::worlds::{BASE, ZONE};
 use super::{assert_says, finding, promise, row};
-use crate::page::document_of;
+use crate::page::unabridged;
 
 const CALL: &str = "[call.db]\nfrom = 'api'\nto = 'db'\n";
 const MACHINE: &str = "[failure.f]\nmode = 'node_loss'\nstance = 'tolerate_transparent'\n";
@@ -108,8 +108,8 @@ fn requests_behind_a_cache_fail_after_the_whole_timeout() {
 #[test]
 fn quorums_that_the_brief_does_not_state_are_not_called_chosen() {
     let brief = format!("{BASE}{CALL}[dataset.db]\nproduct = 'cassandra'\nreplication.n = 3\n");
-    assert!(document_of(&brief).contains("`ONE`, `ONE` (default)"));
-    assert!(document_of(&format!("{brief}replication.w = 1\nreplication.r = 1\n")).contains("`ONE`, `ONE` (chosen)"));
+    assert!(unabridged(&brief).contains("`ONE`, `ONE` (default)"));
+    assert!(unabridged(&format!("{brief}replication.w = 1\nreplication.r = 1\n")).contains("`ONE`, `ONE` (chosen)"));
 }
 
 #[test]
@@ -170,7 +170,7 @@ fn a_cache_that_goes_with_one_machine_is_an_assumption_unless_its_replicas_are_s
                 "[cache.hot]\non = 'api'\nstore = 'db'\nhit_ratio = 0.9\n[call.hot]\nfrom = 'api'\nto = 'hot'\n\
                 [dataset.hot]\nproduct = '{product}'\n{replicas}"
             );
-            let document = document_of(&format!("{BASE}{MACHINE}{CALL}{store}{cache}"));
+            let document = unabridged(&format!("{BASE}{MACHINE}{CALL}{store}{cache}"));
             assert!(document.contains("the cache `hot` is lost too"), "{document}");
             document.contains("the cache `hot` has no replica that takes over")
         };
@@ -199,12 +199,12 @@ fn callers_in_two_regions_cross_to_one_leader_wherever_it_runs() {
         assert_eq!(unplaced.0, "broken", "{product}: {}", unplaced.1);
         for home in ["eu", "us"] {
             let placed = brief(both, &format!(", replication.placement = ['{home}/*']"));
-            assert!(!document_of(&placed).contains(assumed), "{product} in {home}");
+            assert!(!unabridged(&placed).contains(assumed), "{product} in {home}");
             assert_eq!(peak(placed), unplaced, "{product} in {home}");
         }
         assert_eq!(peak(brief("'us/*'", "")).0, "kept", "{product}");
-        assert!(document_of(&brief("'us/*'", "")).contains(assumed), "{product}");
-        assert!(!document_of(&brief("'eu/*'", "")).contains(assumed), "{product}");
+        assert!(unabridged(&brief("'us/*'", "")).contains(assumed), "{product}");
+        assert!(!unabridged(&brief("'eu/*'", "")).contains(assumed), "{product}");
     }
 }
 

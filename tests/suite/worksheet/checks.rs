@@ -161,7 +161,7 @@ fn only_a_check_on_a_peak_rate_is_said_to_be_at_the_peak() {
     for (need, words) in [
         (
             "web.mean_rate",
-            "at the mean rate, it needs 40/s, and the limit is 20/s (200%); it holds up to 0.5 times the mean rate",
+            "at the mean rate, it needs 40/s, and the limit is 20/s (200%); it holds up to 50% of the mean rate",
         ),
         ("workload.web.rate_avg", "at the mean rate, it needs 40/s"),
         ("web.rate - web.mean_rate", "at the peak, it needs 100/s - 40/s"),
@@ -233,12 +233,13 @@ fn the_document_has_the_worst_scenario_the_changes_and_the_options() {
     let document = folder.read("docs/pay.md");
     assert_has(
         &document,
-        "| Threads for provider calls | If the provider takes 8 s | 60/s x (8 s + 90% x 0.5 s) = 507 threads \
-         | 4 x 50 threads = 200 threads | **254%** (risk 1); not required: 234% during a sale without a zone \
-         | 0.394 times the peak | 42%: 507 threads of 1,200 threads |",
+        "| Threads for provider calls | 507 threads | 200 threads \
+         | **254% if the provider takes 8 s**; not required: 234% during a sale without a zone (risk 1) \
+         | 39.4% of the peak | 42%: 507 threads of 1,200 threads \
+         | 60/s x (8 s + 90% x 0.5 s) = 507 threads; 4 x 50 threads = 200 threads.",
     );
     assert_has(&document, "| Limit | As stated | More instances |");
-    assert_has(&document, "make the change \"larger-pool\"; with all changes, its use is 42%");
+    assert_has(&document, "*Fix:* Give the connector 300 threads.");
     assert_has(&document, "| Give the connector 300 threads | Risk 1 |");
     assert_has(&folder.read("docs/pay/record.md"), "`= daily / 1 day x 3`");
 }

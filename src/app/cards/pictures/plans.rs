@@ -89,12 +89,13 @@ pub(super) fn failures(w: &System<'_>, cells: usize) -> Option<Picture> {
 
 pub(super) fn summary(facts: &Assessment, cells: usize) -> Option<Picture> {
     let (w, mut lines) = (facts.system(), Vec::new());
-    for (risk, number) in facts.open_risks().iter().zip(1..) {
+    for risk in facts.open_risks() {
+        let number = risk.number;
         let tone = if risk.lead().severity == Severity::Error { Tone::Error } else { Tone::Warn };
         let fix =
             risk.fix.iter().map(|fix| plain_sentence(&w, crate::text::phrase!("fix: {}", risk.words_of(fix).action)));
         let room = cells.saturating_sub(3);
-        let own = wrapped(&plain_sentence(&w, risk.headline(&w)), tone, room)
+        let own = wrapped(&plain_sentence(&w, risk.title(&w)), tone, room)
             .into_iter()
             .chain(fix.flat_map(|fix| wrapped(&fix, Tone::Muted, room)));
         lines.extend(own.enumerate().map(|(place, line)| {

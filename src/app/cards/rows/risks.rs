@@ -13,7 +13,8 @@ use crate::text::clip::clip;
 
 pub(in crate::app::cards) fn decisions(facts: &Assessment) -> Vec<Row> {
     let w = facts.system();
-    facts.open_risks().iter().zip(1..).take(PAGE).map(|(risk, number)| decision(facts, &w, risk, number)).collect_vec()
+    let is_open = |risk: &&Risk| risk.own.is_none_or(|id| !w.written().has_decided(id));
+    facts.open_risks().iter().filter(is_open).take(PAGE).map(|risk| decision(facts, &w, risk)).collect_vec()
 }
 
 /// The row of the change list for an applied fix: the brief has it at once, but the system does not.
@@ -45,8 +46,8 @@ fn as_change(w: &System<'_>, risk: &Risk) -> Option<Edit> {
     Some(Edit::set(paths.find(|path| !brief.has(path))?, row))
 }
 
-fn decision(facts: &Assessment, w: &System<'_>, risk: &Risk, number: usize) -> Row {
-    let headline = plain_sentence(w, risk.headline(w));
+fn decision(facts: &Assessment, w: &System<'_>, risk: &Risk) -> Row {
+    let (number, headline) = (risk.number, plain_sentence(w, risk.title(w)));
     let fix = risk.fix.as_ref().map(|fix| (plain_sentence(w, fix.says()), fix.edits.clone()));
     let advice =
         fix.as_ref().filter(|(_, edits)| edits.is_empty()).map_or_else(String::new, |(text, _)| format!(" {text}"));

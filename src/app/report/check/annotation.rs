@@ -34,6 +34,23 @@ pub(crate) fn annotations(run: CheckRun<'_>) -> impl Iterator<Item = Annotation<
     problems.chain(findings)
 }
 
+/// The dismissals and references that fit no result, as warnings.
+pub(crate) fn notices(run: CheckRun<'_>) -> Vec<Annotation<'_>> {
+    let mut all = Vec::new();
+    for brief in run.briefs {
+        for notice in &brief.notices {
+            let key = notice.path.clone().unwrap_or_default();
+            all.push(Annotation {
+                rule: "reference",
+                key,
+                severity: Severity::Warn,
+                ..from_problem(brief.name, notice)
+            });
+        }
+    }
+    all
+}
+
 fn from_problem<'a>(file: &'a str, problem: &ReadProblem) -> Annotation<'a> {
     let (line, column) = problem.line.zip(problem.column).unwrap_or((1, 1));
     let key = format!(

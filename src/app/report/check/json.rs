@@ -7,6 +7,7 @@ use serde::{Serialize, Serializer};
 
 use super::failures::Failure;
 use super::{CheckRun, CheckedBrief, MissingTarget, ReadProblem};
+use crate::app::report::dismissals::Dismissal;
 use crate::app::report::finding::{EditBudget, Finding};
 use crate::app::report::limits;
 use crate::app::report::list::{LazyList, strings};
@@ -27,6 +28,10 @@ pub(crate) struct CheckReport<'a> {
     limits: Vec<InFile<'a, limits::Limit<'a>>>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     variants: Vec<InFile<'a, limits::Variant<'a>>>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    dismissals: Vec<InFile<'a, Dismissal<'a>>>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    notices: Vec<InFile<'a, &'a ReadProblem>>,
     not_judged: LazyList<'a, InFile<'a, UncheckedRule>>,
     not_checked: Vec<InFile<'a, UncheckedTopic<'a>>>,
     missing_targets: Vec<InFile<'a, &'a MissingTarget>>,
@@ -156,8 +161,11 @@ pub(crate) fn report(run: CheckRun<'_>) -> CheckReport<'_> {
     let mut checks = Vec::new();
     let mut built_in = Vec::new();
     let mut variants = Vec::new();
+    let (mut dismissals, mut notices) = (Vec::new(), Vec::new());
     for brief in run.briefs {
         let file = brief.name;
+        dismissals.extend(brief.facts.dismissals().0.iter().map(|own| InFile { file, item: Dismissal::new(own) }));
+        notices.extend(brief.notices.iter().map(|item| InFile { file, item }));
         let sheet = brief.facts.worksheet();
         for check in &sheet.checks {
             let mut item = limits::Check::new(check);
@@ -173,6 +181,8 @@ pub(crate) fn report(run: CheckRun<'_>) -> CheckReport<'_> {
         checks,
         limits: built_in,
         variants,
+        dismissals,
+        notices,
         schema: "dsbench/check/1",
         findings,
         waived: waived_findings,

@@ -12,7 +12,8 @@ use std::borrow::Cow;
 
 use serde::Serialize;
 
-use crate::evaluation::assessment::{self, Assessment};
+use crate::evaluation::assessment::statements::Notice;
+use crate::evaluation::assessment::{self, Assessment, without_dismissed_rows};
 use crate::evaluation::promises::{Promise, Promises};
 use crate::evaluation::rules::course::Summary;
 use crate::evaluation::rules::{self, Finding, Listed, Report, Severity, Unchecked};
@@ -34,6 +35,8 @@ pub(crate) struct CheckedBrief<'t> {
     pub promises: Promises,
     /// Filled in by the shell, because it takes a file system.
     pub missing_targets: Vec<MissingTarget>,
+    /// The names in its dismissals, risks and goals that fit no result. They count as warnings.
+    pub notices: Vec<ReadProblem>,
     /// The index from which open findings are built on demand, and the date of the check.
     deferred: Option<usize>,
 }
@@ -66,7 +69,8 @@ impl<'t> CheckedBrief<'t> {
         let unchecked = rules::unchecked(&system, &report.not_judged);
         let promises = facts.promises_in(&system).clone();
         drop(system);
-        Self { name, lines, facts, report, unchecked, promises, missing_targets: Vec::new(), deferred }
+        let notices = facts.dismissals().1.iter().map(|notice| ReadProblem::of(notice, &lines)).collect_vec();
+        Self { name, lines, facts, report, unchecked, promises, missing_targets: Vec::new(), notices, deferred }
     }
 
     /// For a brief that is already checked; `facts` stays empty.
@@ -74,13 +78,17 @@ impl<'t> CheckedBrief<'t> {
         let system = System::new(brief);
         let unchecked = rules::unchecked(&system, &report.not_judged);
         Self {
-            promises: Promises::of_report(&system, &crate::evaluation::numbers::derive_known(&system), &report),
+            promises: without_dismissed_rows(
+                &system,
+                Promises::of_report(&system, &crate::evaluation::numbers::derive_known(&system), &report),
+            ),
             name,
             lines: Lines::of(text),
             facts: Assessment::default(),
             report,
             unchecked,
             missing_targets: Vec::new(),
+            notices: Vec::new(),
             deferred: None,
         }
     }
@@ -127,6 +135,18 @@ pub(crate) struct ReadProblem {
     pub text: String,
 }
 
+impl ReadProblem {
+    pub fn of(notice: &Notice, lines: &Lines<'_>) -> Self {
+        let (line, column) = lines.place(&notice.path).unzip();
+        Self { line, column, path: Some(notice.path.clone()), text: notice.text.clone() }
+    }
+
+    /// "shop.brief.toml:12: ...".
+    pub fn in_file(&self, name: &str) -> String {
+        format!("{name}:{}: {}", self.line.unwrap_or(1), self.text)
+    }
+}
+
 /// All files of one check, with the filters that apply to their findings.
 #[derive(Clone, Copy)]
 pub(crate) struct CheckRun<'a> {
@@ -166,5 +186,6 @@ impl<'a> CheckRun<'a> {
 
     pub fn fails_at(self, denied: Severity) -> bool {
         self.briefs.iter().flat_map(|brief| self.new_findings(brief)).any(|f| f.severity >= denied)
+            || Severity::Warn >= denied && self.briefs.iter().any(|brief| !brief.notices.is_empty())
     }
 }

@@ -1,6 +1,7 @@
 //! Findings as annotations of a GitHub workflow: `::error file=F,line=N,col=N,title=KEY::TEXT`.
 
 use crate::app::report::check::CheckRun;
+use crate::app::report::check::annotation::notices;
 use crate::app::report::finding::position;
 use crate::cli::prelude::*;
 use crate::evaluation::promises::State;
@@ -29,6 +30,9 @@ pub fn write(run: CheckRun<'_>, out: &mut Out) -> io::Result<()> {
                 writeln!(out, "{line}")?;
             }
         }
+    }
+    for own in notices(run) {
+        writeln!(out, "{}", command(own.severity, own.file, Some((own.line, own.column)), &own.key, &own.text))?;
     }
     gaps.iter().try_for_each(|line| writeln!(out, "{line}"))?;
     for c in run.briefs.iter().filter(|c| c.promises.all().iter().any(|promise| promise.state != State::Kept)) {

@@ -1,7 +1,7 @@
 //! Findings as JUnit XML.
 
 use crate::app::report::check::CheckRun;
-use crate::app::report::check::annotation::{Annotation, annotations};
+use crate::app::report::check::annotation::{Annotation, annotations, notices};
 use crate::cli::prelude::*;
 use crate::documents::export::svg::escaped;
 use crate::evaluation::rules::Severity;
@@ -10,7 +10,13 @@ use crate::evaluation::rules::Severity;
 pub fn write(run: CheckRun<'_>, denied: Severity, out: &mut Out) -> io::Result<()> {
     let files = run.unreadable.iter().map(|u| u.name.as_str()).chain(run.briefs.iter().map(|c| c.name));
     let promises = |file: &str| run.briefs.iter().find(|c| c.name == file).map(|c| c.promises.tally().sentence());
-    suites("check", files, &annotations(run).filter(|r| r.severity >= denied).collect_vec(), &promises, out)
+    suites(
+        "check",
+        files,
+        &annotations(run).chain(notices(run)).filter(|r| r.severity >= denied).collect_vec(),
+        &promises,
+        out,
+    )
 }
 
 /// The report of a command on some files, each with its `remark`.

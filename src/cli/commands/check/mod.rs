@@ -140,6 +140,13 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
                 if path != Path::new("-") && (format == Format::Json || in_repository(path)) {
                     checked.missing_targets = missing_targets(path, checked.facts.brief());
                 }
+                // A statement about the target need not exist in an earlier state.
+                if args.at.name().is_some() {
+                    checked.notices.clear();
+                }
+                if matches!(format, Format::Sarif | Format::Gitlab) {
+                    crate::cli::loading::warn(&checked.notices.iter().map(|own| own.in_file(name)).collect_vec());
+                }
                 briefs.push(checked);
             }
             Err(file) => unread.push(file),

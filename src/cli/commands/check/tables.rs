@@ -23,11 +23,12 @@ pub(super) fn write(page: &mut Page, facts: &Assessment) {
     };
     table(page, "Stores:", stores::stores(&w).into_iter().map(store));
     let call = |own: calls::CallRow| {
+        let amplification = own.shown_amplification(&w).to_owned();
         let cells = [
             ("peak", own.peak.into()),
             ("timeout", Phrase::of(own.timeout)),
-            ("attempts", own.attempts),
-            ("amplified", own.amplification.into()),
+            ("attempts", own.attempts.known().cloned().unwrap_or_default()),
+            ("amplified", amplification.into()),
             ("safe twice", Phrase::of(own.repeat.cell())),
         ];
         (format!("{} > {}", own.from.name(), own.to.name()), cells.into())

@@ -11,11 +11,13 @@ use crate::app::report::finding::position;
 use crate::cli::output::{WIDTH, clipped};
 use crate::cli::prelude::*;
 use crate::evaluation::assessment::difference::within_budget;
+use crate::evaluation::assessment::ranking::entries;
 use crate::evaluation::assessment::risks::Risk;
+use crate::evaluation::numbers::checks::live::filled;
 use crate::evaluation::numbers::{Amount, Better, Figure, by_distance, changes};
 use crate::evaluation::rules::Severity;
 use crate::evaluation::rules::{Counts, Finding, Fix, Grade, Listed, Touches, UNSTATED, by_rule};
-use crate::model::brief::Date;
+use crate::model::brief::{Date, Id};
 use crate::model::system::Certainty;
 use crate::text::{agree, some_of};
 
@@ -46,6 +48,10 @@ pub(super) fn page(run: CheckRun<'_>, all: bool, denied: Severity, today: Date) 
         } else {
             file.short(&mut page, &findings, denied);
         }
+        for notice in &c.notices {
+            page.say(0, &format!("warning: {}", notice.in_file(c.name)));
+            page.gap();
+        }
         file.missing_targets(&mut page);
         let spellings = c.facts.system().spellings();
         page.list("Steps that the server does not run as written:", spellings.iter().map(ToString::to_string));
@@ -64,13 +70,14 @@ pub(super) fn page(run: CheckRun<'_>, all: bool, denied: Severity, today: Date) 
         }
         tables::limits(&mut page, &c.facts, all);
         summary::promises(&mut page, &c.promises, all);
-        if let Some(limit) = &c.facts.capacity().first_limit {
+        if let Some(limit) = c.facts.first_limit() {
             page.say(0, &format!("Capacity: {limit}"));
         }
         let n = Counts::of(&findings);
         let of_design = |f: &Finding| !f.rule.reports_missing();
         let unlisted = [
             (c.report.waived.iter().filter(|(f, _)| of_design(f)).count(), "waived"),
+            (c.facts.dismissals().0.iter().filter(|own| own.is_in_effect).count(), "dismissed"),
             (c.report.open.iter().filter(|f| of_design(f) && run.in_baseline(c, f)).count(), "in the baseline"),
         ];
         summary::design(&mut page, &n, &unlisted, c);
@@ -153,6 +160,9 @@ impl FileText<'_> {
     /// A risk in the words of the document, then the other findings that it stands for.
     fn risk(&self, page: &mut Page, risk: &Risk, in_full: bool) {
         let (lead, system) = (risk.lead(), self.brief.facts.system());
+        if let Some(id) = risk.own {
+            return self.own_risk(page, risk, id);
+        }
         let is_repeated = risk.consequence(&system).is_empty();
         page.say(
             0,
@@ -169,11 +179,37 @@ impl FileText<'_> {
             risk.fix.iter().for_each(|fix| page.say(2, &format!("fix: {}", fix.says())));
             risk.setting.iter().for_each(|fix| page.say(2, &format!("or: {}", fix.says())));
         }
+        if system.written().ranks_risks() {
+            page.say(2, &format!("if this is one of your risks, add \"{}\" to its `findings`", lead.key()));
+        }
         for group in by_rule(&risk.findings[1..]) {
             self.in_short(page, &group, MAX_PER_RULE - usize::from(group[0].rule == lead.rule));
             if group[0].rule != lead.rule {
                 page.say(2, &format!("fix: that of {}", lead.rule.id));
             }
+        }
+        page.gap();
+    }
+
+    /// A risk of the author with its findings, and the decision on it in place of a suggested fix.
+    fn own_risk(&self, page: &mut Page, risk: &Risk, id: Id) {
+        let system = self.brief.facts.system();
+        let all = entries(&system, std::slice::from_ref(risk));
+        let Some((entry, (_, own))) = all.iter().find_map(|entry| Some((entry, entry.own.filter(|own| own.0 == id)?)))
+        else {
+            return;
+        };
+        page.say(0, &format!("{} risk {}: {}", risk.lead().grade().word(), risk.number, risk.title(&system)));
+        for finding in risk.findings.iter().filter(|finding| !finding.text.is_empty()).take(MAX_PER_RULE) {
+            page.say(2, &format!("{}: {}", finding.rule.id, finding.text));
+        }
+        let changes = entry.changes.iter().filter_map(|id| system.written().change.get(id)?.after.as_deref());
+        let decisions = changes.chain(own.mitigation.as_deref()).map(|text| ("fix", text));
+        for (label, text) in decisions.chain(own.accepted.as_deref().map(|text| ("accepted", text))) {
+            page.say(2, &format!("{label}: {}", filled(&system, text, false)));
+        }
+        if let Some(fix) = risk.fix.as_ref().filter(|_| entry.needs_decision()) {
+            page.say(2, &format!("fix: {}", fix.says()));
         }
         page.gap();
     }
@@ -197,6 +233,7 @@ impl FileText<'_> {
             if group[0].rule.id == UNSTATED { self.unanswered(page, &group) } else { self.in_full(page, &group) }
         }
         self.waived(page);
+        self.dismissed(page);
         self.not_checked(page);
     }
 
@@ -336,6 +373,11 @@ impl FileText<'_> {
             format!("{} {by}{until}", f.key())
         };
         page.list("Waived", self.brief.report.waived.iter().map(one));
+    }
+
+    fn dismissed(&self, page: &mut Page) {
+        let all = self.brief.facts.dismissals().0.iter().filter(|own| own.is_in_effect).collect_vec();
+        page.list("Dismissed", all.iter().map(|own| format!("{}: {} (because: {})", own.id, own.text, own.because)));
     }
 
     fn not_checked(&self, page: &mut Page) {

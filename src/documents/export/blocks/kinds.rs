@@ -3,8 +3,8 @@
 
 use super::parts;
 use crate::documents::export::page::{
-    self, Page, capacity, changes, course, design, failures, flows, goals, incident, limits, paragraphs, proposals,
-    recovery, risks, rollout, sites, words,
+    self, Page, capacity, changes, course, design, failures, flows, goals, incident, limits, options, paragraphs,
+    proposals, recovery, risks, rollout, sites, verdict, words,
 };
 use crate::evaluation::assessment::failures::{Kind, Row};
 use crate::evaluation::assessment::tables::Cell;
@@ -12,6 +12,7 @@ use crate::evaluation::assessment::tables::goals::Heading;
 use crate::evaluation::numbers::sizing::Resource;
 
 type Writer = fn(&Page<'_>) -> String;
+type Chooser = fn(&Page<'_>, &str) -> Result<String, String>;
 
 pub(in crate::documents::export) struct BlockKind {
     pub name: &'static str,
@@ -23,6 +24,8 @@ pub(in crate::documents::export) struct BlockKind {
     pub(super) variable: &'static str,
     /// The content for one part of the system, such as `call.shop-orders`.
     pub(super) of_part: Option<fn(&Page<'_>, &str) -> String>,
+    /// The content for a choice of rows and columns, or the fault of that choice.
+    pub(super) of_choice: Option<Chooser>,
     /// Whether an export names it where a file lacks it.
     pub(super) is_expected: bool,
     /// The text of one of the five sections while it has no content.
@@ -45,6 +48,7 @@ const fn kind(name: &'static str, content: Content) -> BlockKind {
         is_heading: false,
         variable: "",
         of_part: None,
+        of_choice: None,
         is_expected: false,
         if_empty: "",
     }
@@ -77,6 +81,10 @@ impl BlockKind {
 
     const fn of_part(self, write: fn(&Page<'_>, &str) -> String) -> Self {
         Self { of_part: Some(write), ..self }
+    }
+
+    const fn of_choice(self, write: Chooser) -> Self {
+        Self { of_choice: Some(write), ..self }
     }
 
     const fn if_empty(self, if_empty: &'static str) -> Self {
@@ -114,7 +122,7 @@ fn of_kinds(p: &Page<'_>, kinds: &[Kind]) -> String {
 pub(in crate::documents::export) static BLOCKS: &[BlockKind] = &[
     // The blocks of a new document, in its order.
     block("title", words::title),
-    section("introduction", &["incident", "summary", "change"]),
+    section("introduction", &["incident", "summary", "recommendation", "change"]),
     block("status", risks::status).expected(),
     section("architecture", &["problem", "goals", "promises", "cap-stance", "alternatives"])
         .if_empty("No goal is stated."),
@@ -123,19 +131,20 @@ pub(in crate::documents::export) static BLOCKS: &[BlockKind] = &[
         "design",
         &[
             "diagram",
+            "path",
             "flows",
+            "limits",
+            "options",
             "replication",
             "sites",
             "shard-keys",
             "timeouts",
             "idempotency",
             "locks",
-            "limits",
-            "overload",
         ],
     )
     .if_empty("No store and no call is stated."),
-    section("failure-modes", &["calculated-risks", "outages", "risks", "inputs"])
+    section("failure-modes", &["calculated-risks", "risks", "outages", "inputs"])
         .if_empty("No failure can be calculated yet."),
     section("rollout", &["phases", "tests", "alerts"]).if_empty("No phases are stated."),
     block("changes", changes::changes)
@@ -146,12 +155,14 @@ pub(in crate::documents::export) static BLOCKS: &[BlockKind] = &[
     // The members of the sections.
     block("incident", |p| incident::note(p).unwrap_or_default()),
     block("summary", words::summary),
+    block("recommendation", verdict::recommendation),
     block("problem", words::problem),
     block("change", course::change),
-    block("goals", goals::stated).variable("goals"),
-    block("promises", |p| goals::of(p, |_| true)).variable("promises").of_part(parts::promises),
+    block("goals", goals::scope).variable("goals"),
+    block("promises", goals::stated).variable("promises").of_part(parts::promises),
     block("cap-stance", goals::cap_stance).label("CAP stance").variable("cap_stance"),
     block("alternatives", words::alternatives),
+    block("path", words::path),
     block("flows", flows::flows).heading("Flows").variable("flows"),
     block("replication", |p| design::stores(p, |_| true))
         .heading("Replication and quorums")
@@ -165,16 +176,17 @@ pub(in crate::documents::export) static BLOCKS: &[BlockKind] = &[
         .of_part(parts::timeouts),
     block("idempotency", design::transactions).variable("idempotency_transactions"),
     block("locks", design::locks).heading("Locks").variable("locks"),
-    block("limits", limits::limits).heading("Limits").variable("limits"),
-    block("overload", capacity::capacity).heading("Capacity").variable("overload"),
+    block("limits", limits::limits).heading("Limits").variable("limits").of_choice(limits::chosen),
+    block("options", options::options).heading("Options"),
     block("calculated-risks", |p| paragraphs([risks::further(p), recovery::simulation(p)])),
-    block("outages", |p| failures::failures(p, |_| true)).of_part(parts::outages),
+    block("outages", failures::notable).of_part(parts::outages),
     block("risks", words::risks),
     block("inputs", failures::questions).label("Open questions"),
     block("phases", rollout::phases).variable("phases"),
     block("tests", rollout::tests).variable("test_plan"),
     block("alerts", rollout::alerts).variable("metrics_alerts"),
     // Some rows of those tables, for a file that places them.
+    block("overload", capacity::capacity).label("Capacity").variable("overload"),
     block("worst-problem", risks::worst),
     block("decisions", design::decisions).label("Key decisions"),
     block("consistency", |p| goals::of(p, |goal| matches!(goal.heading, Heading::Consistency | Heading::Invariant)))

@@ -34,6 +34,9 @@ use crate::collect::CollectVec;
 pub(super) const INVITATION: &str =
     "<!-- Your own text goes between the marked blocks: context, reasons, answers. An export keeps it. -->";
 
+/// The word after the name of a block that asks for all its rows.
+const ALL: &str = "all";
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Form {
     /// The markers have their lines to themselves.
@@ -52,7 +55,7 @@ impl<'a> Contents<'a> {
     /// For a file with these markers.
     pub(super) fn new(page: &Page<'a>, links: &[Link], text: &str) -> Self {
         let all = markers::pairs(text, &mut Vec::new());
-        let placed = all.iter().filter_map(|(open, _)| named(open.argument.trim())).map(|kind| kind.name);
+        let placed = all.iter().filter_map(|(open, _)| placed_by(open.argument)).map(|kind| kind.name);
         Self { page: page.with(placed.collect_vec()), links: links.to_vec() }
     }
 
@@ -60,7 +63,7 @@ impl<'a> Contents<'a> {
     pub(crate) fn topics(page: &Page<'a>, links: &[Link]) -> BTreeMap<&'static str, String> {
         let kinds = || BLOCKS.iter().filter(|kind| !kind.variable.is_empty());
         let contents = Self {
-            page: page.with(kinds().map(|kind| kind.name).chain(["status"]).collect_vec()),
+            page: page.with(kinds().map(|kind| kind.name).chain(["introduction", "status"]).collect_vec()),
             links: links.to_vec(),
         };
         let opening = ["title", "introduction", "status", "problem", "alternatives", "risks", "inputs", "record"];
@@ -132,6 +135,11 @@ impl<'a> Contents<'a> {
         if form == Form::Inline {
             return Err(format!("`{name}` cannot be inside a line. Put each of its markers on a separate line"));
         }
+        if part.eq_ignore_ascii_case(ALL) && !matches!(kind.content, Content::OnlyOfPart) {
+            return Ok(Self { page: self.page.unabridged(), links: self.links.clone() }.whole(kind));
+        } else if let Some(write) = kind.of_choice.filter(|_| !part.is_empty()) {
+            return write(&self.page, part);
+        }
         match (part, kind.of_part) {
             ("", _) if matches!(kind.content, Content::OnlyOfPart) => {
                 Err(format!("`{name}` needs a part, as in `{name} dataset.orders`"))
@@ -154,6 +162,12 @@ impl<'a> Contents<'a> {
         let text = update(template, self)?.text;
         Ok(if keeps_markers { text } else { without_markers(&text) })
     }
+}
+
+/// The block that leaves its section for a marker. One with only some of its rows stays there too.
+fn placed_by(argument: &str) -> Option<&'static BlockKind> {
+    let mut words = argument.split_whitespace();
+    named(words.next()?).filter(|_| words.all(|word| word.eq_ignore_ascii_case(ALL) || word.starts_with("columns=")))
 }
 
 /// A file without its front matter and its markers.
@@ -186,6 +200,7 @@ mod tests {
             let argument = match (kind.content, kind.of_part) {
                 (Content::OnlyOfPart, _) => " PART",
                 (_, Some(_)) => " [PART]",
+                _ if kind.of_choice.is_some() => " [ROWS] [columns=COLUMNS]",
                 _ => "",
             };
             assert!(manual.contains(&format!("| `{}{argument}` |", kind.name)), "{}", kind.name);

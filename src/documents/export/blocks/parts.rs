@@ -10,7 +10,7 @@ use crate::evaluation::numbers::Figure;
 
 pub(super) fn promises(page: &Page<'_>, part: &str) -> String {
     let below = format!("{part}.");
-    goals::of(page, |goal| goal.promises.iter().any(|promise| format!("{}.", promise.at).starts_with(&below)))
+    goals::of(page, |goal| format!("{}.", goal.promise.at).starts_with(&below))
 }
 
 /// Of a call, or of the calls that a service makes.

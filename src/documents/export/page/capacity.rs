@@ -1,10 +1,10 @@
-//! Section 2: the table of capacity.
+//! The table of capacity, for a file that places it: the built-in limits, each beside its usual load.
 
 use super::design::worst;
 use super::{Page, line, paragraphs, table};
 use crate::collect::CollectVec;
-use crate::evaluation::assessment::tables::capacity::main_rows;
-use crate::evaluation::numbers::sizing::{MINIMUMS, Resource, Row, Verdict, sizing};
+use crate::evaluation::assessment::tables::capacity::{first_limit, main_rows};
+use crate::evaluation::numbers::sizing::{MINIMUMS, Resource, Row, Verdict};
 
 const ROWS: usize = 14;
 
@@ -35,6 +35,6 @@ pub(in crate::documents::export) fn rows(p: &Page<'_>, wanted: impl Fn(&Row) -> 
 
 pub(in crate::documents::export) fn capacity(p: &Page<'_>) -> String {
     let list = rows(p, |_| true);
-    let first = sizing(p.system()).first_limit.as_ref().map_or_else(String::new, |limit| p.sentence(limit));
+    let first = first_limit(p.system()).map_or_else(String::new, |limit| p.sentence(limit));
     if list.is_empty() { list } else { paragraphs([list, line([MINIMUMS.to_owned(), first])]) }
 }

@@ -2,13 +2,15 @@
 
 use indexmap::IndexSet;
 
-use super::{Page, course, table};
+use super::missing::Missing;
+use super::{Page, course, paragraphs, table};
 use crate::collect::{CollectVec, OptionalList};
+use crate::documents::decision::typeset::authored;
 use crate::documents::export::escape::{code, markdown};
+use crate::evaluation::assessment::ranking::Entry;
 use crate::evaluation::assessment::risks::Risk;
-use crate::evaluation::assessment::tables::{Cell, safeguards};
-use crate::evaluation::numbers::checks::{is_mended_by, worksheet};
-use crate::evaluation::rules::{BROKEN_CHECK, Fix, UNSAFE_ROLLBACK};
+use crate::evaluation::assessment::tables::safeguards;
+use crate::evaluation::rules::{Fix, UNSAFE_ROLLBACK};
 use crate::model::brief::{Change, Id};
 use crate::model::system::System;
 use crate::order::Order;
@@ -17,21 +19,6 @@ use crate::text::{NamedIn, Phrase, capital, phrase};
 /// The most risks that get a row.
 const PROPOSED: usize = 10;
 const LONGEST_MITIGATION: usize = 200;
-
-fn resolves(w: &System<'_>, change: &Change, risk: &Risk) -> bool {
-    let lead = risk.lead();
-    if lead.rule == &BROKEN_CHECK
-        && let Some(set) = &change.set
-        && let Some(check) = lead.at.first().and_then(|at| worksheet(w).check(at.name()))
-        && is_mended_by(w, check, set)
-    {
-        return true;
-    }
-    change
-        .findings
-        .elements()
-        .any(|key| risk.findings.iter().any(|finding| finding.key() == **key || finding.rule.id == &**key))
-}
 
 /// A row has to be understood without its risk, so it names the parts that a fix changes.
 fn proposal(p: &Page<'_>, risk: &Risk, fix: &Fix) -> String {
@@ -72,61 +59,60 @@ pub(in crate::documents::export) fn changes(p: &Page<'_>) -> String {
         own.phase.as_ref().and_then(|phase| w.phase(phase)?.order().value).unwrap_or(u64::MAX)
     });
     let mut all = course::differences(p, &mut stated);
-    all.extend(stated.into_iter().map(|(id, own)| {
+    for (id, own) in stated {
         let before = own.before.as_deref().map_or_else(String::new, |before| format!(" (today: {})", markdown(before)));
-        (own.after.as_deref().map_or_else(|| code(id), markdown) + &before, own.clone())
-    }));
-    let words = |text: &Option<String>| text.as_deref().map_or_else(|| Cell::NotStated.to_string(), markdown);
-    let own = all.iter().map(|(text, own)| {
+        let action = own.after.as_deref().map_or_else(|| code(id), |text| authored(text.trim_end_matches('.')));
+        all.push((action + &before, own.clone()));
+    }
+    let (mut rows, mut missing) = (Vec::new(), Missing::new("change"));
+    for (text, own) in all {
         let phase = own.phase.as_ref().and_then(|phase| w.phase(phase));
         let loses_data =
             |risk: &Risk| phase.as_ref().is_some_and(|phase| risk.concerns(&phase.at, |f| f.rule == &UNSAFE_ROLLBACK));
-        [
-            text.clone(),
+        missing.row();
+        rows.push([
+            text,
             own.target.elements().map(|name| code(name)).collect_vec().join(", "),
-            capital(&p.risks_named(|risk| resolves(w, own, risk)).unwrap_or_default()),
+            capital(&p.entries_named(|entry| entry.is_addressed_by(w, &own)).unwrap_or_default()),
             own.phase.as_deref().map(code).unwrap_or_default(),
-            words(&own.owner),
-            words(&own.guardrail),
-            p.marked(words(&own.rollback), loses_data),
-        ]
+            missing.text("the owner of", "", own.owner.as_deref().map(markdown)),
+            missing.text("the guardrail of", "", own.guardrail.as_deref().map(authored)),
+            p.marked(missing.text("the rollback of", "", own.rollback.as_deref().map(authored)), loses_data),
+        ]);
+    }
+    for entry in p.entries().iter().filter(|entry| entry.needs_decision()).take(PROPOSED) {
+        rows.extend(proposed(p, entry, &mut missing));
+    }
+    if w.written().change.is_empty() {
+        rows.extend(p.entries().iter().filter_map(|entry| mitigation(p, entry, &mut missing)));
+    }
+    paragraphs([table(["Change", "Affects", "For", "Phase", "Owner", "Guardrail", "Rollback"], rows), missing.line()])
+}
+
+fn owner(p: &Page<'_>, entry: &Entry<'_>, missing: &mut Missing) -> String {
+    let own = entry.own.and_then(|(_, own)| own.owner.as_deref());
+    missing.text("the owner of", "", own.or(p.system().head().stated().owner().as_deref()).map(markdown))
+}
+
+fn proposed(p: &Page<'_>, entry: &Entry<'_>, missing: &mut Missing) -> Option<[String; 7]> {
+    let risk = entry.calculated?;
+    let action = proposal(p, risk, risk.fix.as_ref()?);
+    missing.row();
+    let owner = owner(p, entry, missing);
+    let cells = safeguards::of(p.system(), risk).map(|own| {
+        [missing.cell(p, "the guardrail of", "", &own.guardrail), missing.cell(p, "the rollback of", "", &own.rollback)]
     });
-    let open = p.design.risks().iter().zip(1..).filter(|(risk, _)| !all.iter().any(|(_, own)| resolves(w, own, risk)));
-    let proposed = open.take(PROPOSED).filter_map(|(risk, number)| {
-        let fix = risk.fix.as_ref()?;
-        let cells = safeguards::of(w, risk).map(|own| [p.cell(own.guardrail), p.cell(own.rollback)]);
-        let [guardrail, rollback] = cells.unwrap_or_default();
-        Some([
-            proposal(p, risk, fix),
-            String::new(),
-            format!("Risk {number}"),
-            String::new(),
-            words(w.head().stated().owner()),
-            guardrail,
-            rollback,
-        ])
-    });
-    // A longer mitigation stays beside its risk.
-    let is_short =
-        |text: &&str| !text.contains('\n') && text.len() <= LONGEST_MITIGATION && w.written().change.is_empty();
-    let mitigations = w.written().risk.values().filter_map(|risk| {
-        let (text, owner) = (
-            risk.mitigation.as_deref().filter(is_short)?,
-            risk.owner.clone().or_else(|| w.head().stated().owner().clone()),
-        );
-        let none = String::new;
-        Some([
-            markdown(text.trim_end_matches('.')),
-            none(),
-            "Known risk".to_owned(),
-            none(),
-            words(&owner),
-            words(&None),
-            words(&None),
-        ])
-    });
-    table(
-        ["Change", "Affects", "For", "Phase", "Owner", "Guardrail", "Rollback"],
-        own.chain(proposed).chain(mitigations),
-    )
+    let [guardrail, rollback] = cells.unwrap_or_default();
+    Some([action, String::new(), format!("Risk {}", entry.number), String::new(), owner, guardrail, rollback])
+}
+
+/// A longer mitigation stays beside its risk.
+fn mitigation(p: &Page<'_>, entry: &Entry<'_>, missing: &mut Missing) -> Option<[String; 7]> {
+    let text =
+        entry.own?.1.mitigation.as_deref().filter(|text| !text.contains('\n') && text.len() <= LONGEST_MITIGATION)?;
+    missing.row();
+    let owner = owner(p, entry, missing);
+    let [guardrail, rollback] = ["the guardrail of", "the rollback of"].map(|value| missing.text(value, "", None));
+    let action = authored(text.trim_end_matches('.'));
+    Some([action, String::new(), format!("Risk {}", entry.number), String::new(), owner, guardrail, rollback])
 }

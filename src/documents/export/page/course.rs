@@ -1,21 +1,29 @@
 //! The parts of the document whose subject is the change of a running system.
 
-use super::rollout::rollback;
+use super::rollout::{needed_changes, rollback};
 use super::{Page, paragraphs, table};
 use crate::collect::{CollectVec, OptionalList};
 use crate::documents::decision::prose::{count, counted};
 use crate::documents::export::escape::{code, markdown};
 use crate::documents::export::overview::overview;
 use crate::evaluation::assessment::risks::Risk;
+use crate::evaluation::assessment::statements::Picture;
 use crate::evaluation::rules::course::{Summary, course};
-use crate::model::brief::states::{Row, Timeline};
+use crate::model::brief::states::{Row, RowKind, Timeline};
 use crate::model::brief::{Change, Id, PhaseKind, Rollback};
 use crate::model::system::System;
 use crate::text::number::roughly;
-use crate::text::{Phrase, join, phrase};
+use crate::text::{NamedIn, Phrase, join, phrase};
 
 /// The most differences on the first page.
 const LISTED: usize = 8;
+/// The most edits of fields among them.
+const EDITS: usize = 3;
+
+/// A value of the worksheet describes a phase, and is no work that someone has to do.
+fn is_of_value(row: &Row) -> bool {
+    row.table() == "values"
+}
 
 /// The way in which writes reach the target of a move.
 fn method(p: &Page<'_>, timeline: &Timeline<'_>, id: Id) -> Option<String> {
@@ -59,18 +67,32 @@ fn method(p: &Page<'_>, timeline: &Timeline<'_>, id: Id) -> Option<String> {
 pub fn change(p: &Page<'_>) -> String {
     let Some(summary) = Summary::new(p.system(), &p.design.report.open) else { return String::new() };
     let timeline = Timeline::new(p.system().written());
-    let rows = timeline.rows();
+    let (mut rows, mut edited) = (timeline.rows(), indexmap::IndexSet::new());
+    // Beside a part that comes, goes or moves, or in great number, the edits of fields are details.
+    let is_edit = |row: &Row| row.kind == RowKind::Changed;
+    if !p.is_unabridged {
+        rows.retain(|row| !is_of_value(row));
+        if rows.len() > EDITS || !rows.iter().all(is_edit) {
+            edited
+                .extend(rows.iter().filter(|row| is_edit(row)).map(|row| Phrase::of(NamedIn(row.table(), row.name()))));
+            rows.retain(|row| !is_edit(row));
+        }
+    }
+    let edited = (!edited.is_empty()).then(|| {
+        format!("- {}", p.sentence(phrase!("the change list has the new settings of {}", Phrase::listed(edited, 4))))
+    });
     let item = |row: &Row| {
         let how = row.part.strip_prefix("move.").and_then(|id| method(p, &timeline, Id::from(id)));
         format!("- {} {}", p.sentence(&row.words), how.unwrap_or_default()).trim_end().to_owned()
     };
     let more =
         (rows.len() > LISTED).then(|| format!("- The change list has {} more.", count((rows.len() - LISTED) as u64)));
-    let items: Vec<String> = rows.iter().take(LISTED).map(item).chain(more).collect_vec();
+    let items: Vec<String> = rows.iter().take(LISTED).map(item).chain(more).chain(edited).collect_vec();
     // The problems that remain are among the risks.
     let facts: Vec<String> = summary.achievements().iter().map(|text| p.sentence(text)).collect_vec();
+    let phases = counted(summary.phases.len() as u64, "phase");
     paragraphs([
-        format!("**What changes**, over {}:", counted(summary.phases.len() as u64, "phase")),
+        if items.is_empty() { String::new() } else { format!("**What changes**, over {phases}:") },
         items.join("\n"),
         facts.join(" "),
     ])
@@ -78,6 +100,9 @@ pub fn change(p: &Page<'_>) -> String {
 
 /// The diagram of the system, behind that of today where they differ.
 pub(in crate::documents::export) fn diagrams(p: &Page<'_>) -> String {
+    if Picture::Diagram.is_dismissed(p.system()) {
+        return String::new();
+    }
     // The list of differences has the numbers, so only other parts or calls need a second diagram.
     let shape = |diagram: &str| {
         diagram.lines().map(|line| line.split(['<', '|']).next().unwrap_or(line).to_owned()).collect_vec()
@@ -118,20 +143,22 @@ pub(super) fn phases(p: &Page<'_>) -> Option<String> {
             step,
             flag,
             time.unwrap_or_default(),
+            needed_changes(p, phase.id),
             entry,
             exit,
             rollback(p, &back),
             risks.unwrap_or_default(),
         ]
     });
-    Some(table(["Phase", "Step", "Flag", "Takes", "Entry gate", "Exit gate", "Rollback", "Risk"], rows))
+    Some(table(["Phase", "Step", "Flag", "Takes", "Needs first", "Entry gate", "Exit gate", "Rollback", "Risk"], rows))
 }
 
 /// Each difference between today and the target as a change. A stated change of the same part and phase is taken out of
 /// `stated` and adds to it; the phase supplies the rest.
 pub(super) fn differences(p: &Page<'_>, stated: &mut Vec<(&Id, &Change)>) -> Vec<(String, Change)> {
     let brief = p.system().written();
-    let rows = if brief.is_of_change() { Timeline::new(brief).rows() } else { Vec::new() };
+    let mut rows = if brief.is_of_change() { Timeline::new(brief).rows() } else { Vec::new() };
+    rows.retain(|row| !is_of_value(row));
     let change = |row: &Row| {
         let fits = |own: &Change| {
             (own.after.is_none() || own.phase.as_ref().is_none_or(|phase| Some(phase.id) == row.phase))

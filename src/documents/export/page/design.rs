@@ -1,5 +1,6 @@
 //! Section 2: the tables of stores, quorums, calls, transactions and locks.
 
+use super::missing::Missing;
 use super::{Page, line, paragraphs, table};
 use crate::collect::CollectVec;
 use crate::documents::export::block::Table;
@@ -10,7 +11,6 @@ use crate::evaluation::assessment::tables::quorums::{Comparison, comparisons};
 use crate::evaluation::assessment::tables::stores::{self, Store};
 use crate::evaluation::assessment::tables::{coordination, request_times};
 use crate::evaluation::rules::Topic;
-use crate::evaluation::rules::wording::deepest_call;
 use crate::model::system::FieldRef;
 use crate::order::Order;
 
@@ -22,7 +22,7 @@ const QUORUMS: usize = 2;
 /// The first rows of a long table, in their order. Those with a risk are kept before others.
 pub(super) fn worst<T>(p: &Page<'_>, rows: Vec<T>, most: usize, at: impl Fn(&T) -> FieldRef) -> (Vec<T>, usize) {
     // A single row takes no more room than its count.
-    let omitted = if rows.len() > most + 1 { rows.len() - most } else { 0 };
+    let omitted = if rows.len() > most + 1 && !p.is_unabridged { rows.len() - most } else { 0 };
     let mut rows: Vec<(usize, T)> = rows.into_iter().enumerate().collect_vec();
     if omitted > 0 {
         let risks = p.design.risks();
@@ -46,15 +46,23 @@ pub(in crate::documents::export) fn stores(p: &Page<'_>, wanted: impl Fn(&Store)
     };
     let all = stores::stores(p.system()).into_iter().filter(|store| is_known(store) && wanted(store)).collect_vec();
     let (shown, omitted) = worst(p, all, STORES, |store| store.at);
-    let rows = shown.iter().map(|store| {
-        let [runs_as, waits, loss] =
-            [&store.runs_as, &store.write_waits_for, &store.machine_loss].map(|own| p.cell(own));
-        [code(store.at.name()), runs_as, waits, loss, p.cell(&store.backup)]
-    });
+    let (mut rows, mut missing) = (Vec::new(), Missing::new("store"));
+    for store in &shown {
+        let name = code(store.at.name());
+        missing.row();
+        let [runs_as, waits] =
+            [&store.runs_as, &store.write_waits_for].map(|own| missing.cell(p, "the replication of", &name, own));
+        let value = if store.is_described { "the failover of" } else { "the replication of" };
+        let loss = missing.cell(p, value, &name, &store.machine_loss);
+        rows.push([name, runs_as, waits, loss, p.cell(&store.backup)]);
+    }
+    rows.retain(|row| row[1..].iter().any(|cell| !cell.is_empty()));
     let list = table(["Store", "Runs as", "A write waits for", "If a machine fails", "Backup"], rows);
     let compared = comparisons(p.system()).into_iter().filter(|own| shown.iter().any(|store| store.at == own.at));
     let quorums = compared.take(QUORUMS).map(|own| quorums(p, &own, shown.len() > 1));
-    paragraphs([list, p.more(omitted, "store", "replication-and-quorums")].into_iter().chain(quorums))
+    paragraphs(
+        [list, line([missing.line(), p.more(omitted, "store", "replication-and-quorums")])].into_iter().chain(quorums),
+    )
 }
 
 fn quorums(p: &Page<'_>, own: &Comparison, is_named: bool) -> String {
@@ -69,35 +77,40 @@ fn quorums(p: &Page<'_>, own: &Comparison, is_named: bool) -> String {
 
 /// The calls that are `wanted`.
 pub(in crate::documents::export) fn calls(p: &Page<'_>, wanted: impl Fn(&CallRow) -> bool) -> String {
-    let (shown, omitted) =
-        worst(p, calls::calls(p.system()).iter().filter(|row| wanted(row)).cloned().collect_vec(), CALLS, |row| row.at);
-    let rows = shown.iter().map(|row| {
+    let all = calls::calls(p.system()).iter().filter(|row| wanted(row)).cloned().collect_vec();
+    let (shown, omitted) = worst(p, if p.is_unabridged { all } else { calls::joined(all) }, CALLS, |row| row.at);
+    let (mut rows, mut missing) = (Vec::new(), Missing::new("call"));
+    for row in &shown {
         let remark = if row.remark.is_empty() { String::new() } else { format!(" ({})", row.remark) };
         let is_twin = |other: &CallRow| (other.from, other.to) == (row.from, row.to) && other.at != row.at;
-        let id = if shown.iter().any(is_twin) { format!(", {}", code(row.at.name())) } else { String::new() };
+        let ends = format!("{} → {}", code(row.from.name()), code(row.to.name()));
+        let (name, title) = if shown.iter().any(is_twin) {
+            let name =
+                code(row.at.name()) + &if row.alike > 0 { format!(" and {} more", row.alike) } else { String::new() };
+            (name.clone(), format!("{ends}, {name}{remark}"))
+        } else {
+            (ends.clone(), ends + &remark)
+        };
         let waits =
             |risk: &Risk| risk.concerns(&row.at, |f| matches!(f.rule.topic, Topic::LongWait | Topic::Deadlines));
-        let multiplies = |risk: &Risk| {
-            let is_last = |at: &[FieldRef]| deepest_call(at, p.system()).is_some_and(|call| call.at == row.at);
-            risk.concerns(&row.at, |f| {
-                matches!(f.rule.topic, Topic::MultipliedRetries | Topic::RetryLoad) && is_last(&f.at)
-            })
-        };
+        let multiplies = |risk: &Risk| risk.concerns(&row.at, |finding| row.is_amplified_in(finding, p.system()));
         let repeats = |risk: &Risk| risk.concerns(&row.at, is_unsafe_repeat);
-        [
-            format!("{} → {}{id}{remark}", code(row.from.name()), code(row.to.name())),
-            p.cell(&row.peak),
-            p.marked(p.cell(&row.timeout), waits),
-            p.cell(&row.attempts),
-            p.marked(p.cell(&row.amplification), multiplies),
-            p.marked(
-                p.cell(if p.risks_named(repeats).is_some() { Repeat::Unsafe } else { row.repeat }.cell()),
-                repeats,
-            ),
-        ]
-    });
+        let repeat = if p.risks_named(repeats).is_some() { Repeat::Unsafe } else { row.repeat };
+        missing.row();
+        let timeout = p.marked(missing.cell(p, "the timeout of", &name, &row.timeout), waits);
+        let attempts = missing.cell(p, "the attempts of", &name, &row.attempts);
+        // Whether a repeat is safe matters once something is known to repeat it.
+        let is_repeated = row.repeats_writes || row.attempts.known().is_some();
+        let repeat = if repeat == Repeat::NotStated && !is_repeated { Repeat::Irrelevant } else { repeat };
+        let repeat = p.marked(missing.cell(p, "the idempotency of", &name, &repeat.cell()), repeats);
+        let amplification = p.marked(p.cell(row.shown_amplification(p.system())), multiplies);
+        rows.push([title, p.cell(&row.peak), timeout, attempts, amplification, repeat]);
+    }
+    // Beside the checks of the author, the load of a call is no reason for a row.
+    let first = if p.system().written().check.is_empty() { 1 } else { 2 };
+    rows.retain(|row| p.is_unabridged || row[first..].iter().any(|cell| !cell.is_empty()));
     let list = table(["Call", "Peak", "Timeout", "Attempts", "Retry amplification", "Safe to repeat"], rows);
-    paragraphs([list, p.more(omitted, "call", "timeouts-and-retries")])
+    paragraphs([list, line([missing.line(), p.more(omitted, "call", "timeouts-and-retries")])])
 }
 
 pub(in crate::documents::export) fn request_times(p: &Page<'_>) -> String {
@@ -106,30 +119,39 @@ pub(in crate::documents::export) fn request_times(p: &Page<'_>) -> String {
 
 /// As a block of its own, also the calls that may be repeated.
 pub(in crate::documents::export) fn transactions(p: &Page<'_>) -> String {
-    let rows = coordination::transactions(p.system()).into_iter().map(|own| {
-        let step = |step: &coordination::Step| {
-            let undo = step.compensation.as_deref().map(|how| format!(" (undone by: {})", markdown(how)));
-            format!(
-                "{}{}{}",
-                code(&step.name),
-                if step.is_pivot { " (no way back after it)" } else { "" },
-                undo.unwrap_or_default()
-            )
-        };
-        let protocol = p.marked(p.cell(&own.protocol), |risk| risk.concerns(&own.at, |_| true));
-        [code(own.at.name()), p.cell(&own.participants), protocol, own.steps.iter().map(step).collect_vec().join(", ")]
-    });
+    let step = |step: &coordination::Step| {
+        let undo = step.compensation.as_deref().map(|how| format!(" (undone by: {})", markdown(how)));
+        let pivot = if step.is_pivot { " (no way back after it)" } else { "" };
+        format!("{}{pivot}{}", code(&step.name), undo.unwrap_or_default())
+    };
+    let (mut rows, mut missing) = (Vec::new(), Missing::new("transaction"));
+    for own in coordination::transactions(p.system()) {
+        let (name, is_behind) = (code(own.at.name()), |risk: &Risk| risk.concerns(&own.at, |_| true));
+        if own.is_plain && p.risks_named(is_behind).is_none() && !p.is_unabridged && !p.places("idempotency") {
+            continue;
+        }
+        missing.row();
+        let protocol = p.marked(missing.cell(p, "the protocol of", &name, &own.protocol), is_behind);
+        rows.push([name, p.cell(&own.participants), protocol, own.steps.iter().map(step).collect_vec().join(", ")]);
+    }
     let repeated =
         if p.places("idempotency") { calls(p, |row| row.repeat != Repeat::Irrelevant) } else { String::new() };
-    paragraphs([repeated, table(["Transaction", "Across", "Protocol", "Steps"], rows)])
+    paragraphs([repeated, table(["Transaction", "Across", "Protocol", "Steps"], rows), missing.line()])
 }
 
 pub(in crate::documents::export) fn locks(p: &Page<'_>) -> String {
-    let rows = coordination::locks(p.system(), p.design.figures).into_iter().map(|own| {
-        let fencing = p.marked(p.cell(&own.fencing), |risk| risk.concerns(&own.at, |_| true));
-        [code(own.at.name()), p.cell(&own.protects), p.cell(&own.store), p.cell(&own.lease), fencing]
-    });
-    table(["Lock", "Protects", "Granted by", "Lease", "Fencing"], rows)
+    let (mut rows, mut missing) = (Vec::new(), Missing::new("lock"));
+    for own in coordination::locks(p.system(), p.design.figures) {
+        let name = code(own.at.name());
+        missing.row();
+        if !own.has_ttl {
+            missing.add("the TTL of", &name);
+        }
+        let fencing = missing.cell(p, "the fencing of", &name, &own.fencing);
+        let fencing = p.marked(fencing, |risk| risk.concerns(&own.at, |_| true));
+        rows.push([name, p.cell(&own.protects), p.cell(&own.store), p.cell(&own.lease), fencing]);
+    }
+    paragraphs([table(["Lock", "Protects", "Granted by", "Lease", "Fencing"], rows), missing.line()])
 }
 
 /// The stores in one line each.

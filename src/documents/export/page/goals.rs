@@ -1,22 +1,28 @@
 //! Section 1: the table of goals, the goals in the author's words, and the CAP stance.
 
-use super::{Page, line, paragraphs, table};
+use super::{Page, in_brackets, line, numbered, paragraphs, table};
 use crate::collect::{CollectVec, OptionalList};
 use crate::documents::decision::prose::sentence;
-use crate::documents::export::escape::markdown;
+use crate::documents::decision::typeset::authored;
+use crate::documents::export::escape::code;
+use crate::evaluation::assessment::ranking::Entry;
 use crate::evaluation::assessment::risks::Risk;
-use crate::evaluation::assessment::tables::capacity::main_rows;
 use crate::evaluation::assessment::tables::goals::{Goal, goals};
+use crate::evaluation::assessment::tables::own_goals::{OwnGoal, Verdict, is_resolved, own_goals};
 use crate::evaluation::assessment::tables::partitions::stances;
-use crate::evaluation::promises::State;
+use crate::evaluation::promises::{Promise, State};
 use crate::evaluation::rules::PromiseKind as Kind;
 use crate::evaluation::rules::{Finding, FindingSummary};
 use crate::model::brief::{GoalPriority, Stance};
 use crate::order::Order;
-use crate::text::join;
+use crate::text::{Phrase, capital, join};
 
 const ROWS: usize = 20;
 const STANCES: usize = 5;
+const WORKLOADS: usize = 4;
+
+const PLANNED: &str = "A fix is planned";
+const HEAD: [&str; 4] = ["Goal", "Target", "Result", "With the changes"];
 
 fn all<'a>(p: &Page<'a>) -> Vec<Goal<'a>> {
     let mut all = goals(p.system(), p.design.figures, p.design.promises());
@@ -27,29 +33,154 @@ fn all<'a>(p: &Page<'a>) -> Vec<Goal<'a>> {
     all
 }
 
-/// The table of the goals that are `wanted`. A long one keeps the broken goals.
+fn own<'p>(p: &'p Page<'_>) -> Vec<OwnGoal<'p>> {
+    own_goals(p.system(), p.entries(), p.design.promises())
+}
+
+/// Whether a calculated goal has a row beside those in the words of the author.
+fn has_row(p: &Page<'_>, goal: &Goal<'_>, own: &[OwnGoal<'_>]) -> bool {
+    let is_replaced = own.iter().flat_map(|own| &own.promises).any(|promise| promise.id == goal.promise.id);
+    let is_of_check = goal.kind() == Kind::Check && own.iter().all(|own| own.checks.is_empty());
+    p.is_unabridged || (goal.is_stated() || is_of_check) && !is_replaced
+}
+
+/// The table of all goals that the author has stated.
+pub(in crate::documents::export) fn stated(p: &Page<'_>) -> String {
+    let own = own(p);
+    with_own(p, if p.places("goals") { &[] } else { &own }, |goal| has_row(p, goal, &own))
+}
+
+/// The goals of that table that wait for a value.
+pub(super) fn count_open(p: &Page<'_>) -> usize {
+    let own = own(p);
+    let calculated = all(p).iter().filter(|goal| goal.state() == State::Open && has_row(p, goal, &own)).count();
+    calculated + own.iter().filter(|goal| goal.verdict() == Verdict::Is(State::Open)).count()
+}
+
+/// Whether a goal of that table waits for a limit that is not stated.
+pub(super) fn needs_limits(p: &Page<'_>) -> bool {
+    let own = own(p);
+    all(p).iter().any(|goal| goal.needs_capacity && has_row(p, goal, &own))
+}
+
+/// The table of the calculated goals that are `wanted`.
 pub(in crate::documents::export) fn of(p: &Page<'_>, wanted: impl Fn(&Goal<'_>) -> bool) -> String {
-    let mut shown: Vec<(usize, Goal<'_>)> = all(p).into_iter().filter(wanted).enumerate().collect_vec();
-    let omitted = shown.len().saturating_sub(ROWS);
+    with_own(p, &[], wanted)
+}
+
+/// A long table keeps those of the author, and the broken ones.
+fn with_own(p: &Page<'_>, own: &[OwnGoal<'_>], wanted: impl Fn(&Goal<'_>) -> bool) -> String {
+    let all = all(p);
+    let mut shown = all.iter().filter(|goal| wanted(goal)).enumerate().collect_vec();
+    let omitted = if p.is_unabridged { 0 } else { shown.len().saturating_sub(ROWS) };
     shown.order_by_key(|(_, goal)| goal.state() != State::Broken);
-    shown.truncate(ROWS);
+    shown.truncate(shown.len() - omitted);
     shown.order_by_key(|(place, _)| *place);
-    let rows = shown.iter().map(|(_, goal)| [goal.heading.words().to_owned(), p.cell(&goal.target), result(p, goal)]);
-    paragraphs([table(["Goal", "Target", "Result"], rows), p.more(omitted, "goal", "promises")])
+    let mut rows = own.iter().map(|goal| own_row(p, goal, &all)).collect_vec();
+    for (_, goal) in shown {
+        rows.push([goal.heading.words().to_owned(), p.cell(&goal.target), result(p, goal), changed(p, goal.promise)]);
+    }
+    paragraphs([table(HEAD, rows), p.more(omitted, "goal", "promises")])
+}
+
+fn own_row(p: &Page<'_>, goal: &OwnGoal<'_>, calculated: &[Goal<'_>]) -> [String; 4] {
+    let (w, stated) = (p.system(), goal.stated);
+    let text = stated.text.as_deref().map_or_else(|| code(&goal.id), |text| authored(text.trim_end_matches('.')));
+    let priority = stated.priority.filter(|own| *own != GoalPriority::Must).map(|own| own.word().to_owned());
+    let aim = [stated.measure.as_deref(), stated.target.as_deref()];
+    let aim = aim.into_iter().flatten().map(authored).collect_vec().join(": ");
+    let has_check =
+        |entry: &&Entry<'_>| entry.checks.iter().any(|own| goal.checks.iter().any(|check| check.at == own.at));
+    let is_behind = |entry: &&Entry<'_>| goal.promises.iter().any(|promise| breaks(entry, promise));
+    let others = p.entries().iter().filter(|entry| !entry.is_settled() && (has_check(entry) || is_behind(entry)));
+    let risks = goal.risk.into_iter().chain(others).collect_vec();
+    let verdict = goal.verdict();
+    let replaced = goal.promises.first().filter(|_| goal.checks.is_empty() && goal.risk.is_none());
+    if let Some(same) = replaced.and_then(|promise| calculated.iter().find(|own| own.promise.id == promise.id))
+        && verdict == Verdict::Is(same.state())
+    {
+        return [text + &in_brackets(priority), aim, result(p, same), changed(p, same.promise)];
+    }
+    let is_threatened = matches!(verdict, Verdict::AtRisk | Verdict::Is(State::Broken));
+    let accepted = if risks.iter().all(|entry| entry.is_accepted()) { ", accepted" } else { "" };
+    let named = numbered(risks.iter().map(|entry| entry.number)).filter(|_| is_threatened);
+    // A figure that holds would not explain why the goal is threatened.
+    let is_unchecked = verdict == Verdict::Is(State::NotChecked);
+    let figure = if is_threatened && !goal.has_miss() || is_unchecked { Phrase::new() } else { goal.figure(w) };
+    let result = in_words(p, verdict, &figure) + &in_brackets(named.map(|risks| risks + accepted));
+    let is_resolved = !risks.is_empty() && risks.iter().all(|entry| is_resolved(w, entry));
+    let after = match goal.with_changes(w) {
+        Some((State::Kept, _)) if is_unchecked => String::new(),
+        Some((State::Kept, figure)) if is_threatened && !is_resolved && !risks.is_empty() => {
+            in_words(p, Verdict::AtRisk, &figure)
+        }
+        Some((state, figure)) => in_words(p, Verdict::Is(state), &figure),
+        None if is_threatened => addressed(p, &risks, verdict),
+        None => String::new(),
+    };
+    [text + &in_brackets(priority), aim, result, after]
+}
+
+fn in_words(p: &Page<'_>, verdict: Verdict, figure: &Phrase) -> String {
+    let state = match verdict {
+        Verdict::AtRisk => "**At risk**".to_owned(),
+        Verdict::Is(State::Broken) => "**Broken**".to_owned(),
+        Verdict::Is(state) => capital(state.words()),
+    };
+    if figure.is_empty() { state } else { format!("{state}: {}", p.text(figure)) }
+}
+
+fn breaks(entry: &Entry<'_>, promise: &Promise) -> bool {
+    let mut findings = entry.calculated.iter().flat_map(|risk| &risk.findings);
+    findings.any(|own| promise.findings.iter().any(|key| key.id() == (own.rule.id, &own.at[..])))
+}
+
+/// The effect of the changes on a goal, where no calculation shows it.
+fn addressed(p: &Page<'_>, risks: &[&Entry<'_>], verdict: Verdict) -> String {
+    let w = p.system();
+    let is_planned = |entry: &&Entry<'_>| entry.is_addressed() && (is_resolved(w, entry) || !entry.sets_values(w));
+    if w.written().change.is_empty() || risks.iter().all(|entry| entry.is_accepted() && !entry.is_addressed()) {
+        String::new()
+    } else if risks.iter().all(is_planned) {
+        PLANNED.to_owned()
+    } else if verdict == Verdict::AtRisk {
+        "**Still at risk**".to_owned()
+    } else {
+        "**Still broken**".to_owned()
+    }
+}
+
+/// The cell "With the changes" of a calculated goal.
+fn changed(p: &Page<'_>, promise: &Promise) -> String {
+    let after = p.sheet().variants.iter().flat_map(|variant| &variant.promises).find(|(id, _)| *id == promise.id);
+    match after {
+        _ if promise.withdrawn.is_some() => String::new(),
+        Some((_, State::Open | State::NotChecked)) if promise.state == State::Broken => PLANNED.to_owned(),
+        Some((_, state)) if *state != promise.state => in_words(p, Verdict::Is(*state), &Phrase::new()),
+        _ if promise.state == State::Broken => {
+            let risks = p.entries().iter().filter(|entry| breaks(entry, promise)).collect_vec();
+            if risks.iter().any(|entry| entry.is_addressed()) {
+                addressed(p, &risks, Verdict::Is(State::Broken))
+            } else {
+                String::new()
+            }
+        }
+        _ => String::new(),
+    }
 }
 
 fn result(p: &Page<'_>, goal: &Goal<'_>) -> String {
     let with_reason = |state: &str| {
         if goal.reason.is_empty() { state.to_owned() } else { format!("{state}: {}", p.text(&goal.reason)) }
     };
-    let capacities = if main_rows(p.system()).is_empty() {
-        format!("the capacities in {}", p.link("capacity"))
-    } else if p.places("design") && !p.places("overload") {
-        "[these capacities](#capacity)".to_owned()
+    let limits = if p.limits().unconfirmed.is_empty() || !goal.is_stated() && !p.system().written().check.is_empty() {
+        format!("limits in {}", p.link("capacity"))
+    } else if p.places("design") && !p.places("limits") && !p.places("overload") {
+        "[limits](#limits)".to_owned()
     } else {
-        "the calculated capacities".to_owned()
+        "limits".to_owned()
     };
-    let needs = if goal.needs_capacity { format!("Needs {capacities}") } else { String::new() };
+    let needs = if goal.needs_capacity { format!("Some {limits} have to be confirmed") } else { String::new() };
     let sentences = |state: &str| {
         [state.to_owned(), p.cell(&goal.reason), needs.clone()]
             .into_iter()
@@ -59,17 +190,17 @@ fn result(p: &Page<'_>, goal: &Goal<'_>) -> String {
     };
     match goal.state() {
         State::Broken => {
-            let keys = goal.promises.iter().flat_map(|promise| &promise.findings);
+            let keys = goal.promise.findings.iter();
             let is_behind =
                 |risk: &Risk| risk.findings.iter().any(|f| keys.clone().any(|key| key.id() == (f.rule.id, &f.at[..])));
             let first = keys.clone().next().map(FindingSummary::id);
             let has_reason = |risk: &Risk| risk.findings.iter().any(|f| first == Some((f.rule.id, &f.at[..])));
             let risks = p
                 .risks_named_after(has_reason, is_behind)
-                .or_else(|| goal.promises[0].is_waived.then(|| "accepted".to_owned()));
+                .or_else(|| goal.promise.is_waived.then(|| "accepted".to_owned()));
             // The case that breaks a tolerated failure is news. Other arithmetic is not, if a risk prints it.
             let is_printed = |risk: &Risk| keys.clone().any(|key| risk.prints_numbers_of(key));
-            let is_told = goal.promises[0].at.kind != "failure" && p.design.risks().iter().any(is_printed);
+            let is_told = goal.promise.at.kind != "failure" && p.design.risks().iter().any(is_printed);
             let findings = p.design.risks().iter().flat_map(|risk| &risk.findings);
             let mut causes = findings.filter(|f| keys.clone().any(|key| key.id() == (f.rule.id, &f.at[..]))).peekable();
             let is_passing = goal.kind() != Kind::Move && causes.peek().is_some() && causes.all(Finding::is_passing);
@@ -80,15 +211,15 @@ fn result(p: &Page<'_>, goal: &Goal<'_>) -> String {
             } else {
                 "**Broken**".to_owned()
             };
-            state + &risks.map_or_else(String::new, |risks| format!(" ({risks})"))
+            state + &in_brackets(risks)
         }
         State::Kept => with_reason("Kept"),
         State::Open if goal.kind() == Kind::Objective => sentences(&objective_state(p, goal, "Not measured")),
         State::NotChecked if goal.kind() == Kind::Objective => sentences(&objective_state(p, goal, "Not checked")),
-        State::Open if goal.kind() == Kind::Invariant && goal.promises[0].at.kind == "dataset" => {
+        State::Open if goal.kind() == Kind::Invariant && goal.promise.at.kind == "dataset" => {
             sentences("Not checked, so open")
         }
-        State::Open if goal.needs_capacity => sentences(""),
+        State::Open if goal.needs_capacity => sentences("Open"),
         State::Open => with_reason("Open"),
         State::NotChecked => with_reason("Not checked"),
     }
@@ -96,30 +227,14 @@ fn result(p: &Page<'_>, goal: &Goal<'_>) -> String {
 
 /// An objective without a result names the risks in which its threshold is exceeded.
 fn objective_state(p: &Page<'_>, goal: &Goal<'_>, state: &str) -> String {
-    let exceeds =
-        |finding: &Finding| goal.promises.iter().any(|own| finding.paths.contains(&own.at.field("threshold")));
+    let exceeds = |finding: &Finding| finding.paths.contains(&goal.promise.at.field("threshold"));
     let risks = p.risks_named(|risk| risk.findings.iter().any(exceeds));
     risks.map_or_else(|| state.to_owned(), |risks| format!("{state}, and **at risk** ({risks})"))
 }
 
-/// The goals and the limits of scope that the author has written. As a block of its own, also the objectives.
-pub(in crate::documents::export) fn stated(p: &Page<'_>) -> String {
+/// The load and the limits of scope. As a block of its own, also the goals of the author and the objectives.
+pub(in crate::documents::export) fn scope(p: &Page<'_>) -> String {
     let w = p.system();
-    let mut goals = w.stated().goal().values().collect_vec();
-    goals.order_by_key(|goal| goal.priority.map_or(0, |priority| priority as u8));
-    let items = goals.iter().filter_map(|goal| {
-        let aim: Vec<String> =
-            [&goal.measure, &goal.target].into_iter().flatten().map(|text| markdown(text)).collect_vec();
-        let priority =
-            goal.priority.filter(|priority| *priority != GoalPriority::Must).map(|priority| priority.word().to_owned());
-        let details = priority.into_iter().chain((!aim.is_empty()).then(|| aim.join(": "))).collect_vec().join("; ");
-        let text = goal.text.as_deref()?;
-        Some(if details.is_empty() {
-            sentence(text)
-        } else {
-            format!("{} ({details}).", markdown(text.trim_end_matches('.')))
-        })
-    });
     let non_goals = w.head().stated().non_goals().elements().map(|text| sentence(text));
     let excluded = w.failures().filter(|failure| *failure.stated().stance() == Some(Stance::OutOfScope));
     let excluded: Vec<String> = excluded
@@ -127,12 +242,17 @@ pub(in crate::documents::export) fn stated(p: &Page<'_>) -> String {
         .collect_vec();
     let excluded = (!excluded.is_empty()).then(|| format!("Tolerating {}.", join(excluded, "or")));
     let labelled = |label: &str, text: String| if text.is_empty() { text } else { format!("**{label}.** {text}") };
-    let objectives = if p.places("goals") {
-        of(p, |goal| matches!(goal.kind(), Kind::Objective | Kind::Load))
-    } else {
-        String::new()
-    };
-    paragraphs([labelled("Goals", line(items)), labelled("Non-goals", line(non_goals.chain(excluded))), objectives])
+    let non_goals = labelled("Non-goals", line(non_goals.chain(excluded)));
+    if p.places("goals") {
+        return paragraphs([
+            non_goals,
+            with_own(p, &own(p), |goal| matches!(goal.kind(), Kind::Objective | Kind::Load)),
+        ]);
+    }
+    let loads = all(p).into_iter().filter(|goal| goal.kind() == Kind::Load && !p.is_unabridged).collect_vec();
+    let more = p.more(loads.len().saturating_sub(WORKLOADS), "workload", "promises");
+    let loads = loads.iter().take(WORKLOADS).map(|goal| p.sentence(&goal.target)).chain([more]);
+    paragraphs([labelled("Peak load", line(loads)), non_goals])
 }
 
 pub(in crate::documents::export) fn cap_stance(p: &Page<'_>) -> String {

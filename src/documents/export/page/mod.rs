@@ -11,11 +11,15 @@ pub(super) mod flows;
 pub(super) mod goals;
 pub(super) mod incident;
 pub(super) mod limits;
+mod missing;
+pub(super) mod options;
 pub(super) mod proposals;
 pub(super) mod recovery;
+mod risk_item;
 pub(super) mod risks;
 pub(super) mod rollout;
 pub(super) mod sites;
+pub(super) mod verdict;
 pub(super) mod words;
 
 use std::cell::OnceCell;
@@ -27,11 +31,14 @@ pub use differences::{Changed, changed};
 use super::block::Table;
 use super::escape::code;
 use crate::collect::CollectVec;
+use crate::documents::decision::prose::counted;
 use crate::documents::decision::{Design, typeset};
 use crate::evaluation::assessment::assumptions::assumptions;
+use crate::evaluation::assessment::ranking::{Entry, entries};
 use crate::evaluation::assessment::risks::Risk;
+use crate::evaluation::assessment::tables::capacity::AllLimits;
+use crate::evaluation::assessment::tables::limits::{Limits, limits};
 use crate::evaluation::numbers::Figure;
-use crate::evaluation::promises::Tally;
 use crate::model::system::System;
 use crate::order::Order;
 use crate::text::{Phrase, agree, join, phrase};
@@ -45,17 +52,49 @@ pub(crate) struct Page<'a> {
     pub record: &'a str,
     /// The blocks that have their own markers in the file.
     placed: Vec<&'static str>,
+    /// Whether a table also has the rows that a reviewer would not miss.
+    is_unabridged: bool,
+    entries: OnceCell<Vec<Entry<'a>>>,
+    limits: OnceCell<AllLimits>,
     by_entity: OnceCell<HashMap<String, Vec<&'a Figure>>>,
 }
 
 impl<'a> Page<'a> {
     pub fn new(design: &'a Design<'a>, source: &'a str, record: &'a str) -> Self {
-        Self { design, source, record, placed: Vec::new(), by_entity: OnceCell::new() }
+        Self {
+            design,
+            source,
+            record,
+            placed: Vec::new(),
+            is_unabridged: false,
+            entries: OnceCell::new(),
+            limits: OnceCell::new(),
+            by_entity: OnceCell::new(),
+        }
     }
 
     /// The same for a file with these blocks.
     pub(super) fn with(&self, placed: Vec<&'static str>) -> Self {
         Self { placed, ..Self::new(self.design, self.source, self.record) }
+    }
+
+    /// The same for a block with all its rows.
+    pub(super) fn unabridged(&self) -> Self {
+        Self { is_unabridged: true, ..self.with(self.placed.clone()) }
+    }
+
+    /// The one list of risks.
+    fn entries(&self) -> &[Entry<'a>] {
+        self.entries.get_or_init(|| entries(self.system(), self.design.risks()))
+    }
+
+    /// The limits of the worksheet, with the changes and in each option.
+    fn sheet(&self) -> &'a Limits {
+        limits(self.system(), self.design.figures, self.design.today)
+    }
+
+    fn limits(&self) -> &AllLimits {
+        self.limits.get_or_init(|| AllLimits::new(self.system(), self.sheet()))
     }
 
     pub fn system(&self) -> &'a System<'a> {
@@ -98,12 +137,14 @@ impl<'a> Page<'a> {
 
     /// The same where those that are `foremost` must not be left out of a long list.
     fn risks_named_after(&self, foremost: impl Fn(&Risk) -> bool, wanted: impl Fn(&Risk) -> bool) -> Option<String> {
-        const NAMED: usize = 3;
-        let mut risks = self.design.risks().iter().zip(1..).filter(|(risk, _)| wanted(risk)).collect_vec();
-        risks.order_by_key(|(risk, _)| !foremost(risk));
-        let mut numbers: Vec<u32> = risks.iter().take(NAMED).map(|(_, number)| *number).collect_vec();
-        numbers.sort_unstable();
-        (!numbers.is_empty()).then(|| format!("{} {}", agree(numbers.len(), "risk", "risks"), join(&numbers, "and")))
+        let mut risks = self.design.risks().iter().filter(|risk| wanted(risk)).collect_vec();
+        risks.order_by_key(|risk| !foremost(risk));
+        numbered(risks.iter().map(|risk| risk.number))
+    }
+
+    /// The same among the risks of the author too.
+    fn entries_named(&self, wanted: impl Fn(&Entry<'a>) -> bool) -> Option<String> {
+        numbered(self.entries().iter().filter(|entry| wanted(entry)).map(|entry| entry.number))
     }
 
     /// A cell in bold with the risks that it shows, if there are any.
@@ -134,6 +175,20 @@ impl<'a> Page<'a> {
     }
 }
 
+/// The first few of some risks, in the order of their numbers.
+fn numbered(numbers: impl IntoIterator<Item = usize>) -> Option<String> {
+    const NAMED: usize = 3;
+    let numbers: indexmap::IndexSet<usize> = numbers.into_iter().collect();
+    let mut numbers = numbers.into_iter().take(NAMED).collect_vec();
+    numbers.sort_unstable();
+    (!numbers.is_empty()).then(|| format!("{} {}", agree(numbers.len(), "risk", "risks"), join(&numbers, "and")))
+}
+
+/// A remark at the end of a cell, if there is one.
+fn in_brackets(remark: Option<String>) -> String {
+    remark.map_or_else(String::new, |remark| format!(" ({remark})"))
+}
+
 pub(crate) fn paragraphs(all: impl IntoIterator<Item = String>) -> String {
     all.into_iter().filter(|text| !text.is_empty()).collect_vec().join("\n\n")
 }
@@ -148,17 +203,24 @@ fn table<const N: usize>(head: [&str; N], rows: impl IntoIterator<Item = [String
     Table { rows: rows.into_iter().map(Vec::from).collect_vec(), ..Table::new(&head) }.compact()
 }
 
-/// The last line: the owner, the source, and the assumptions that decide a result.
+/// The last line: the owner, the source, the assumptions that decide a result, and the number of dismissals.
 pub(super) fn footer(p: &Page<'_>) -> String {
-    let assumed = assumptions(p.system(), p.design.failures());
-    let assumed = if assumed.is_empty() {
+    let mut all = assumptions(p.system(), p.design.failures());
+    if p.is_unabridged {
+        all.particular.append(&mut all.conventions);
+    }
+    let assumed = if all.particular.is_empty() {
         String::new()
     } else {
-        p.sentence(phrase!("assumed: {}", Phrase::separated(&assumed, "; ")))
+        p.sentence(phrase!("assumed: {}", Phrase::separated(&all.particular, "; ")))
     };
-    // Without a risk, the status has this sentence.
-    let tally = Some(p.design.promises().tally()).filter(|tally| tally.total() > 0 && !p.design.risks().is_empty());
-    let assumed = line([tally.map(Tally::sentence).unwrap_or_default(), assumed]);
-    let rest = format!("All values, formulas and findings are in {}.", p.link(""));
+    let opening = match p.design.dismissals().iter().filter(|own| own.is_in_effect).count() {
+        0 => "All values".to_owned(),
+        n => {
+            let (statements, reasons) = (counted(n as u64, "calculated statement"), agree(n, "reason", "reasons"));
+            format!("The author has dismissed {statements} as not applicable. The {reasons}, and all values")
+        }
+    };
+    let rest = format!("{opening}, formulas and findings are in {}.", p.link(""));
     format!("*{}*", line([words::people(p), format!("Calculated from {}.", code(p.source)), assumed, rest]))
 }

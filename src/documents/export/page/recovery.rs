@@ -3,6 +3,7 @@
 use super::{Page, paragraphs};
 use crate::collect::CollectVec;
 use crate::evaluation::assessment::risks::Risk;
+use crate::evaluation::assessment::statements::Picture;
 use crate::evaluation::rules::{Finding, Touches};
 use crate::evaluation::simulation::bars::{bars, bracket, means, peak};
 use crate::evaluation::simulation::evidence::{Collapse, evidence, rehearse};
@@ -65,9 +66,9 @@ fn chart(collapse: &Collapse, changed: Option<&Timeline>) -> String {
 pub(in crate::documents::export) fn simulation(p: &Page<'_>) -> String {
     let Some((fault, collapse)) = evidence(p.system()).collapse() else { return String::new() };
     let is_shown = |risk: &Risk| risk.findings.iter().any(|finding| reports(p.system(), finding, fault, collapse));
-    let Some((risk, number)) = p.design.risks().iter().zip(1..).find(|(risk, _)| is_shown(risk)) else {
-        return String::new();
-    };
+    let risk = p.design.risks().iter().find(|risk| is_shown(risk));
+    let Some(risk) = risk.filter(|_| !Picture::Simulation.is_dismissed(p.system())) else { return String::new() };
+    let number = risk.number;
     let fix = risk.fix.as_ref().filter(|fix| !fix.edits.is_empty() && fix.touches != Touches::Promise);
     let changed = fix
         .and_then(|fix| p.design.try_change(&fix.edits, Simulates::Fully, |tried| rehearse(&tried.system, fault))?);

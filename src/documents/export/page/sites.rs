@@ -2,6 +2,7 @@
 
 use super::Page;
 use crate::documents::decision::price;
+use crate::evaluation::assessment::statements::Picture;
 use crate::evaluation::map::sites::{Scenario, picture};
 use crate::model::brief::Scheme;
 use crate::model::system::facts::DatasetView;
@@ -15,6 +16,7 @@ pub(in crate::documents::export) fn sites(p: &Page<'_>) -> String {
         let r = d.replication();
         r.stated().placement().is_some()
             && r.spans_regions()
+            && !Picture::Sites.is_dismissed(p.system())
             && (p.places("sites") || r.scheme().value.is_some_and(Scheme::has_leader))
     };
     let Some(d) = &p.design.data.clone().into_iter().chain(p.system().datasets()).find(is_drawn) else {

@@ -5,8 +5,9 @@ use crate::collect::CollectVec;
 use crate::documents::decision::prose::sentence;
 use crate::documents::export::blocks::stated;
 use crate::documents::export::escape::{code, markdown};
+use crate::evaluation::assessment::tables::request_paths::request_paths;
 use crate::evaluation::rules::{Listed, VIOLATED};
-use crate::model::brief::{DesignOption, Head, Risk, Waiver};
+use crate::model::brief::{DesignOption, Head, Waiver};
 
 fn head<'a>(p: &Page<'a>) -> Option<&'a Head> {
     p.system().written().brief.as_ref()
@@ -33,17 +34,20 @@ pub fn people(p: &Page<'_>) -> String {
     line(named.into_iter().filter_map(|(role, names)| Some(format!("{role}: {}.", markdown(&names?)))))
 }
 
+/// How the design works: in the words of its author, or else the path of a request.
+pub fn path(p: &Page<'_>) -> String {
+    if let Some(text) = head(p).and_then(|head| head.design.as_deref()) {
+        return stated("", text);
+    }
+    let paths = request_paths(p.system());
+    line(paths.iter().filter(|(id, text)| !p.system().dismisses_words(id, text)).map(|(_, text)| p.sentence(text)))
+}
+
 pub fn alternatives(p: &Page<'_>) -> String {
     let own = head(p).and_then(|head| head.alternatives.as_deref());
     let options = p.system().written().option.iter().map(option).collect_vec();
-    paragraphs([
-        with_items("Alternatives", own, options),
-        if p.system().written().option.is_empty() {
-            String::new()
-        } else {
-            p.design.options().table().unwrap_or_default()
-        },
-    ])
+    let compared = if p.places("design") || p.places("options") { String::new() } else { super::options::of_store(p) };
+    paragraphs([with_items("Alternatives", own, options), compared])
 }
 
 fn option(option: &DesignOption) -> String {
@@ -57,8 +61,7 @@ fn option(option: &DesignOption) -> String {
 
 pub fn risks(p: &Page<'_>) -> String {
     let own = head(p).and_then(|head| head.risks.as_deref());
-    let known =
-        with_items("Known risks", own, p.system().written().risk.iter().map(|(id, one)| risk(id, one)).collect_vec());
+    let known = paragraphs([with_items("Known risks", own, Vec::new()), super::risks::register(p)]);
     let waivers = p.system().stated().waiver().iter().enumerate().filter_map(|(row, waiver)| accepted(p, row, waiver));
     paragraphs([known, with_items("Accepted risks", None, waivers.collect_vec())])
 }
@@ -88,23 +91,6 @@ pub(super) fn terms(waiver: &Waiver) -> String {
     format!("Accepted{by}{until}{reason}")
 }
 
-fn risk(id: &str, risk: &Risk) -> String {
-    let rated = |value: Option<u64>| value.map(|value| format!("{value} of 5"));
-    let details = [
-        ("Mitigation:", risk.mitigation.clone()),
-        ("Detection:", risk.detection.clone()),
-        ("Remaining risk:", risk.residual.clone()),
-        ("Likelihood:", rated(risk.likelihood)),
-        ("Impact:", rated(risk.impact)),
-        ("Owner:", risk.owner.as_deref().map(markdown)),
-    ];
-    let mut parts = vec![risk.text.as_deref().map_or_else(|| code(id), |text| stated("", &ended(text)))];
-    for (label, text) in details {
-        parts.extend(text.filter(|text| !text.trim().is_empty()).map(|text| stated(label, &ended(&text))));
-    }
-    parts.join(if parts.iter().any(|part| part.contains('\n')) { "\n\n" } else { " " })
-}
-
 /// A label with free text, and a list below it.
 fn with_items(label: &str, text: Option<&str>, items: Vec<String>) -> String {
     let first = match text {
@@ -121,7 +107,7 @@ fn with_items(label: &str, text: Option<&str>, items: Vec<String>) -> String {
 }
 
 /// A phrase in one line gets its full stop.
-fn ended(text: &str) -> String {
+pub(super) fn ended(text: &str) -> String {
     let text = text.trim();
     let is_open = !text.contains('\n') && text.ends_with(|c: char| c.is_alphanumeric() || ")`%".contains(c));
     format!("{text}{}", if is_open { "." } else { "" })

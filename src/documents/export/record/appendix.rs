@@ -6,8 +6,11 @@ use indexmap::IndexMap;
 
 use super::Source;
 use crate::collect::CollectVec;
+use crate::documents::decision::Design;
+use crate::documents::decision::typeset::{capitalised, typeset};
 use crate::documents::export::block::{Block, Table};
 use crate::documents::export::escape::{code, markdown};
+use crate::evaluation::assessment::assumptions::assumptions;
 use crate::evaluation::rules::{Finding, Listed};
 use crate::model::brief::SkippedReason;
 
@@ -53,6 +56,7 @@ pub fn findings(s: &Source<'_>) -> Block {
         ]);
     }
     block.table(&waived);
+    block.table(&dismissals(s));
     let mut unjudged: BTreeSet<String> = BTreeSet::new();
     for n in &s.report.not_judged {
         let needs: Vec<String> = n.needs.iter().map(|a| code(&a.to_string())).collect_vec();
@@ -68,6 +72,26 @@ pub fn findings(s: &Source<'_>) -> Block {
         block.list(&list);
     }
     block
+}
+
+fn dismissals(s: &Source<'_>) -> Table {
+    let mut table = Table::new(&["Dismissed", "Statement", "Because", "State"]).caption("Dismissed statements:");
+    if !s.system.has_dismissals() {
+        return table;
+    }
+    let own;
+    let design = if let Some(design) = s.design {
+        design
+    } else {
+        own = Design::new(s.system, s.figures, s.report, s.checked, None);
+        &own
+    };
+    for dismissal in design.dismissals() {
+        let state =
+            dismissal.notice.as_ref().map_or_else(|| "in effect".to_owned(), |notice| typeset(s.system, &notice.text));
+        table.row(vec![code(&dismissal.id), typeset(s.system, &dismissal.text), markdown(&dismissal.because), state]);
+    }
+    table
 }
 
 /// The most findings of one rule in a table; the others are counted.
@@ -133,6 +157,12 @@ pub fn open_questions(s: &Source<'_>) -> Block {
         ]);
     }
     block.table(&skipped);
+    if let Some(design) = s.design {
+        let all = assumptions(w, design.failures());
+        let all = all.particular.iter().chain(&all.conventions).map(|text| capitalised(w, text)).collect_vec();
+        block.text(if all.is_empty() { "" } else { "Assumed in the calculations:" });
+        block.list(&all);
+    }
     block
 }
 

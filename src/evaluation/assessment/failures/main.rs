@@ -1,7 +1,7 @@
 //! The failures that a reviewer asks about: stores, providers, sites, harmed data and the first loss of a quorum.
 
 use super::cases::{self, Case, Kind};
-use super::{Assumption, Row, judged, merged, peak};
+use super::{Assumption, Row, dismissed, judged, merged};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::{self, Culprit, Lacking, Model, tolerance::tolerance};
 use crate::order::Order;
@@ -98,6 +98,23 @@ fn is_informative(w: &System<'_>, row: &Row, case: &Case) -> bool {
     }
 }
 
+/// Whether a failure does more than fail the requests that need its part or its place.
+fn is_surprising(w: &System<'_>, row: &Row, case: &Case, needed_by_all: &[FieldRef]) -> bool {
+    let Some(part) = case.part else { return false };
+    let is_cached = part.kind == "dataset"
+        && w.caches().any(|cache| cache.named_store().is_some_and(|store| **store == **part.name()));
+    let is_of_another = |cause: &Culprit| cause.lacks != Lacking::Availability && cause.part != part;
+    match case.kind {
+        Kind::Machine => !row.harms.is_empty(),
+        // Readers expect a cache to hide the loss of its store.
+        Kind::Hangs if is_cached => true,
+        Kind::Hangs | Kind::Down if needed_by_all.contains(&part) => false,
+        Kind::Hangs => row.effect.because.is_some(),
+        Kind::Down | Kind::Instance => row.culprit.iter().chain(&row.further).any(is_of_another),
+        _ => false,
+    }
+}
+
 /// Names the parts that requests need and that stop with a region. In a system of one region, that goes without saying.
 fn name_stopped_parts(w: &System<'_>, case: &Case, row: &mut Row) {
     row.effect.because = None;
@@ -129,8 +146,12 @@ pub(crate) fn main_rows(w: &System<'_>) -> Vec<Row> {
         has_goals && !case.is_tolerated() && matches!(case.kind, Kind::TwoMachines | Kind::Zone | Kind::Region)
     };
     let mut rows = Vec::new();
-    for (mut row, case) in judged(w, &chosen).into_iter().zip(&chosen) {
+    let results = judged(w, &chosen).into_iter().zip(&chosen).collect_vec();
+    let is_outage = |(row, case): &&(Row, &Case)| case.kind == Kind::Down && !row.serves_some;
+    let needed_by_all = results.iter().filter(is_outage).filter_map(|(_, case)| case.part).collect_vec();
+    for (mut row, case) in dismissed::remaining(w, results) {
         if is_informative(w, &row, case) {
+            row.is_notable = case.is_tolerated() || is_surprising(w, &row, case, &needed_by_all);
             row.effect.is_tolerated = !is_no_goal(case);
             // When all fails, one cause among many would mislead.
             if case.kind == Kind::Region && !row.serves_some {
@@ -160,5 +181,5 @@ pub(crate) fn main_rows(w: &System<'_>) -> Vec<Row> {
     });
     // One failure beyond the goals shows where they end.
     rows.truncate(rows.iter().filter(|row| row.effect.is_tolerated).count() + 1);
-    peak(w).into_iter().chain(rows).collect_vec()
+    dismissed::remaining_peak(w).into_iter().chain(rows).collect_vec()
 }

@@ -3,6 +3,7 @@
 mod assumed;
 mod cases;
 pub(super) mod data;
+pub(crate) mod dismissed;
 mod locks;
 mod main;
 mod messages;
@@ -72,6 +73,8 @@ pub(crate) struct Row {
     /// The calls that fail, and are repeated after their timeout.
     retried: Vec<FieldRef>,
     is_unknown: bool,
+    /// Whether it is a goal, harms data, or harms more than the callers of the failed part. Only the main rows know that.
+    pub is_notable: bool,
 }
 
 /// The names of one clause.
@@ -138,18 +141,19 @@ fn row(w: &System<'_>, world: &World, result: &Served, is_tolerated: bool) -> Ro
         retried,
         has_backlog: !result.backlogs.is_empty(),
         is_unknown: seen.is_unknown,
+        is_notable: true,
     }
 }
 
-/// Every failure. The harmful rows come first.
+/// Every failure that is not dismissed. The harmful rows come first.
 pub(crate) fn table(w: &System<'_>) -> Vec<Row> {
     let cases = cases::all(w);
-    let rows = judged(w, &cases).into_iter().zip(&cases).collect_vec();
-    peak(w).into_iter().chain(merged(rows, &cases, &|_| "")).collect_vec()
+    let rows = dismissed::remaining(w, judged(w, &cases).into_iter().zip(&cases).collect_vec());
+    dismissed::remaining_peak(w).into_iter().chain(merged(rows, &cases, &|_| "")).collect_vec()
 }
 
 /// A system that fails at its peak would do so in every row, so its failures are then shown at a low load.
-fn is_overloaded(w: &System<'_>) -> bool {
+pub(crate) fn is_overloaded(w: &System<'_>) -> bool {
     // A few requests that are rejected by chance hide no other harm.
     healthy(w).deciding().iter().any(|limit| limit.is_of_load() && !limit.is_chance)
 }
@@ -209,6 +213,7 @@ fn merged(rows: Vec<(Row, &Case)>, all: &[Case], remark: &dyn Fn(&Case) -> &'sta
         known.harms.extend(own.harms);
         known.assumed.extend(own.assumed);
         known.retried.extend(own.retried);
+        known.is_notable |= own.is_notable;
         alike.push(case);
     }
     let mut rows: Vec<Row> = by_effect.into_values().map(|(row, alike)| named(row, &alike, all, remark)).collect_vec();

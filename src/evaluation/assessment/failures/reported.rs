@@ -10,9 +10,28 @@ use crate::evaluation::rules::{Finding, PromiseKind, STOPPED, TAKES_ALL_THREADS,
 
 impl Row {
     pub fn shows_data_harm_of(&self, finding: &Finding, w: &System<'_>) -> bool {
-        if !self.effect.is_tolerated {
-            return false;
-        }
+        self.effect.is_tolerated && self.has_data_harm_of(finding, w)
+    }
+
+    /// Whether it is printed from the same calculation as a finding, whatever the goals are.
+    pub(super) fn repeats(&self, finding: &Finding, w: &System<'_>) -> bool {
+        let rule = finding.rule;
+        let is_of_failure = |kind: Kind| {
+            let is_of_loss = rule == &STOPPED || rule.breaks.contains(&PromiseKind::of_failure(kind.mode()));
+            is_of_loss && kind != Kind::Down && bears_on(finding, kind, w)
+        };
+        let is_same = |cause: &Culprit| {
+            let is_short = !matches!(cause.lacks, Lacking::Availability | Lacking::Failover);
+            reports(finding, cause, w)
+                && (is_short && rule.breaks.contains(&PromiseKind::Load)
+                    || self.causes.iter().any(|(kind, _)| is_of_failure(*kind)))
+        };
+        self.waits_by(finding, w)
+            || self.has_data_harm_of(finding, w)
+            || self.culprit.iter().chain(&self.further).any(is_same)
+    }
+
+    fn has_data_harm_of(&self, finding: &Finding, w: &System<'_>) -> bool {
         self.harms.iter().any(|harm| match harm {
             Harm::Lost(at) => is_about(finding, at) && self.loses_data_by(finding, w),
             // Replicas that lag are no cause where none is left.

@@ -270,10 +270,17 @@ fn of_workload(w: &System<'_>, result: &Served, own: &Requests, limits: &[&Limit
         _ if own.good < NOTICEABLE && result.limits.iter().any(Limit::is_overload) => phrase!("fail"),
         // The queue of a part that is just full has no mean length.
         _ if is_just_full(result) => phrase!("fail"),
+        // A provider rejects its excess at once, which the time of its calls does not reflect.
+        _ if result.limits.iter().any(|limit| limit.is_overload() && is_provider(w, limit.part)) => phrase!("fail"),
         _ if lacks_backoff(w, result) || lacks_quorum(result) => phrase!("fail"),
         (_, ms) => phrase!("fail after {}", show_ms(ms)),
     };
     (amount, verb)
+}
+
+fn is_provider(w: &System<'_>, part: usize) -> bool {
+    let at = w.network().parts[part];
+    w.service(at.name()).is_some_and(|s| s.at == at && s.is_external())
 }
 
 fn is_just_full(result: &Served) -> bool {

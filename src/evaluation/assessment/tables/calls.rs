@@ -3,6 +3,9 @@
 use super::Cell;
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::served::Model;
+use crate::evaluation::rules::dismissed::dismissed;
+use crate::evaluation::rules::wording::deepest_call;
+use crate::evaluation::rules::{Finding, Topic};
 use crate::model::system::callees::EdgeKind;
 use crate::model::system::network::Edge;
 use crate::text::join;
@@ -48,7 +51,7 @@ pub(crate) struct CallRow {
     pub remark: &'static str,
     pub peak: String,
     pub timeout: Cell,
-    pub attempts: Phrase,
+    pub attempts: Cell,
     pub amplification: String,
     pub repeat: Repeat,
     /// The attempts of each layer above its callee, and its rates as in `Above`.
@@ -56,6 +59,8 @@ pub(crate) struct CallRow {
     pub rates: [f64; 3],
     /// Whether a stated retry or a redelivery can repeat a write.
     pub repeats_writes: bool,
+    /// The further calls that the row stands for.
+    pub alike: usize,
 }
 
 /// The retries above a part, as far as they are stated.
@@ -75,9 +80,55 @@ fn product(factors: &[u32]) -> f64 {
     factors.iter().map(|factor| f64::from(*factor)).product()
 }
 
+impl CallRow {
+    /// The id of its retry amplification as a statement.
+    pub fn amplification_id(&self) -> String {
+        format!("amplification/{}", self.at)
+    }
+
+    /// Whether a finding is about the retries that end at this call.
+    pub fn is_amplified_in(&self, finding: &Finding, w: &System<'_>) -> bool {
+        matches!(finding.rule.topic, Topic::MultipliedRetries | Topic::RetryLoad)
+            && deepest_call(&finding.at, w).is_some_and(|call| call.at == self.at)
+    }
+
+    /// Its retry amplification, unless that is dismissed.
+    pub fn shown_amplification(&self, w: &System<'_>) -> &str {
+        let is_reported = |own: &Finding| own.rule.topic == Topic::MultipliedRetries && self.is_amplified_in(own, w);
+        let is_dismissed = w.has_dismissals()
+            && (w.dismisses_words(&self.amplification_id(), &Phrase::from(&self.amplification))
+                || dismissed(w).iter().any(is_reported));
+        if is_dismissed { "" } else { &self.amplification }
+    }
+}
+
 /// In the order in which requests reach them.
 pub(crate) fn calls<'a>(w: &'a System<'_>) -> &'a [CallRow] {
     w.memo.call_rows.get_or_init::<Vec<CallRow>>(|| rows(w))
+}
+
+/// Makes one row of the calls between two parts that are not retried, and differ only in their load.
+pub(crate) fn joined(rows: Vec<CallRow>) -> Vec<CallRow> {
+    let is_plain = |row: &CallRow| row.factors.is_empty() && row.peak == per_s(row.rates[0]);
+    let mut all: Vec<CallRow> = Vec::new();
+    for row in rows {
+        let is_same = |known: &&mut CallRow| {
+            (known.to, known.remark, known.repeat) == (row.to, row.remark, row.repeat)
+                && (&known.timeout, &known.attempts) == (&row.timeout, &row.attempts)
+                && is_plain(known)
+        };
+        // The calls of one part follow each other.
+        let twin = all.iter_mut().rev().take_while(|known| known.from == row.from).find(is_same);
+        match twin.filter(|_| is_plain(&row) && row.repeat != Repeat::Unsafe) {
+            Some(known) => {
+                known.rates[0] += row.rates[0];
+                known.peak = per_s(known.rates[0]);
+                known.alike += 1;
+            }
+            None => all.push(row),
+        }
+    }
+    all
 }
 
 fn rows(w: &System<'_>) -> Vec<CallRow> {
@@ -245,6 +296,7 @@ fn of_call(call: &CallView<'_>, place: usize, here: &Above, is_bound: bool) -> C
         repeat,
         factors: here.factors.clone(),
         rates: here.rates,
+        alike: 0,
         repeats_writes: (here.is_redelivered || !here.factors.is_empty())
             && !matches!(repeat, Repeat::OnlyReads | Repeat::Irrelevant),
     }
@@ -270,11 +322,11 @@ fn timeout(call: &CallView<'_>) -> Option<String> {
     }
 }
 
-fn attempts(call: &CallView<'_>) -> Phrase {
+fn attempts(call: &CallView<'_>) -> Cell {
     let (known, retry) = (call.attempts(), call.retry());
     let mut text = match () {
-        () if call.retries_by_time() => return phrase!("until the timeout"),
-        () if !known.stated() => return Phrase::of(Cell::NotStated),
+        () if call.retries_by_time() => return Cell::Known(phrase!("until the timeout")),
+        () if !known.stated() => return Cell::NotStated,
         () => phrase!("{}{}", retry.attempts, by_default(&known)),
     };
     // Without timeouts among them, these retries do not add to a stall.
@@ -289,7 +341,7 @@ fn attempts(call: &CallView<'_>) -> Phrase {
     let budget = retry.budget.filter(|share| *share > 0.0 && retry.attempts > 1);
     text.extend(budget.map(|share| format!(", budget {}", crate::text::number::percent(share))));
     text.extend(call.breaker_kind().value.filter(|kind| *kind != BreakerKind::None).map(|_| ", breaker"));
-    text
+    Cell::Known(text)
 }
 
 /// "3 x 2 = 6x, 120000/s".
@@ -348,14 +400,15 @@ fn repeat(call: &CallView<'_>, edge: usize, here: &Above) -> Repeat {
 fn delivery(q: &QueueView<'_>, consumer: FieldRef) -> CallRow {
     let stated = q.stated();
     let over = stated.retry_span().map_or_else(String::new, |span| format!(" over {span}"));
-    let mut attempts = match (*stated.delivery(), *stated.max_receives()) {
-        (Some(Delivery::AtMostOnce), _) => phrase!("at most once"),
-        (_, Some(Or::A(most))) => phrase!("{most}{over}"),
-        (_, Some(Or::B(_))) => phrase!("unlimited{over}"),
-        (Some(delivery), None) => phrase!("{}{over}", delivery.in_prose()),
-        (None, None) => Phrase::of(Cell::NotStated),
+    let last = if *stated.dlq() == Some(true) { ", then a dead-letter queue" } else { "" };
+    let attempts = match (*stated.delivery(), *stated.max_receives()) {
+        (Some(Delivery::AtMostOnce), _) => Cell::Known(phrase!("at most once{last}")),
+        (_, Some(Or::A(most))) => Cell::Known(phrase!("{most}{over}{last}")),
+        (_, Some(Or::B(_))) => Cell::Known(phrase!("unlimited{over}{last}")),
+        (Some(delivery), None) => Cell::Known(phrase!("{}{over}{last}", delivery.in_prose())),
+        (None, None) if last.is_empty() => Cell::NotStated,
+        (None, None) => Cell::Known(phrase!("until it goes to a dead-letter queue")),
     };
-    attempts.extend((*stated.dlq() == Some(true)).then_some(", then a dead-letter queue"));
     let is_repeated = *stated.delivery() != Some(Delivery::AtMostOnce);
     let rate = q.arrivals().filter(|load| load.trace.is_proven() && load.proven > 0.0);
     CallRow {
@@ -370,6 +423,7 @@ fn delivery(q: &QueueView<'_>, consumer: FieldRef) -> CallRow {
         factors: Vec::new(),
         rates: [0.0; 3],
         repeats_writes: false,
+        alike: 0,
         repeat: handling(&q.idempotency_mode()).unwrap_or(if is_repeated {
             Repeat::NotStated
         } else {
@@ -387,12 +441,15 @@ fn webhook(call: &CallView<'_>, from: FieldRef, to: FieldRef) -> CallRow {
         remark: "webhook",
         peak: String::new(),
         timeout: timeout(call).map_or(Cell::Irrelevant, |time| Cell::Known(time.into())),
-        attempts: documented
-            .map_or_else(|| attempts(call), |ms| phrase!("repeated for up to {}, in any order", show_ms(ms))),
+        attempts: documented.map_or_else(
+            || attempts(call),
+            |ms| Cell::Known(phrase!("repeated for up to {}, in any order", show_ms(ms))),
+        ),
         amplification: String::new(),
         factors: Vec::new(),
         rates: [0.0; 3],
         repeats_writes: false,
+        alike: 0,
         repeat: handling(&call.idempotency_mode()).unwrap_or(Repeat::NotStated),
     }
 }

@@ -7,7 +7,9 @@ use crate::evaluation::numbers::prelude::*;
 pub(crate) struct Transaction {
     pub at: FieldRef,
     pub participants: Phrase,
-    pub protocol: Phrase,
+    pub protocol: Cell,
+    /// Whether one store commits it at its usual isolation, so that there is nothing to review.
+    pub is_plain: bool,
     pub steps: Vec<Step>,
 }
 
@@ -25,6 +27,7 @@ pub(crate) struct Lock {
     pub protects: Phrase,
     pub store: Phrase,
     pub lease: Phrase,
+    pub has_ttl: bool,
     pub fencing: Cell,
 }
 
@@ -45,7 +48,8 @@ pub(crate) fn transactions(w: &System<'_>) -> Vec<Transaction> {
         Transaction {
             at: t.at,
             participants: Phrase::join(stated.participants().elements().map(|own| part(own)), "and"),
-            protocol: phrase!("{}{isolation}", Cell::stated(stated.protocol().map(protocol_name))),
+            protocol: Cell::stated(stated.protocol().map(|own| format!("{}{isolation}", protocol_name(own)))),
+            is_plain: *stated.protocol() == Some(TxnProtocol::LocalAcid) && isolation.is_empty(),
             steps: stated.steps().elements().filter_map(step).collect_vec(),
         }
     };
@@ -78,10 +82,7 @@ pub(crate) fn locks(w: &System<'_>, figures: &[Figure]) -> Vec<Lock> {
             .and_then(|f| f.amount.number())
             .map_or_else(Phrase::new, |ms| phrase!(", of {} needed", show_ms(ms)));
         let lease = [
-            Some(stated.ttl().as_ref().map_or_else(
-                || Phrase::of(Cell::NotStated),
-                |ttl| ttl.value().map_or(phrase!("unlimited"), Phrase::of),
-            )),
+            stated.ttl().as_ref().map(|ttl| ttl.value().map_or(phrase!("unlimited"), Phrase::of)),
             stated.hold_p99().map(|held| phrase!("held for {held} (p99)")),
             stated.client_margin().map(|margin| phrase!("margin {margin}{needed}")),
         ];
@@ -103,6 +104,7 @@ pub(crate) fn locks(w: &System<'_>, figures: &[Figure]) -> Vec<Lock> {
                 .or(stated.provider().map(|provider| provider.in_prose().into()))
                 .unwrap_or_default(),
             lease: lease.into_iter().flatten().joined("; "),
+            has_ttl: stated.ttl().is_some(),
             fencing: Cell::stated(fencing),
         }
     };

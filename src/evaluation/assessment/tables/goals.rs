@@ -11,6 +11,7 @@ use crate::evaluation::numbers::served::{Model, rediscovery};
 use crate::evaluation::numbers::sizing::{Row, sizing};
 use crate::evaluation::promises::{Promise, Promises, State, tolerated_event};
 use crate::evaluation::rules::PromiseKind as Kind;
+use crate::evaluation::rules::dismissed::is_row_dismissed;
 use crate::model::brief::field_names::fields_in_words;
 use crate::order::Order;
 use crate::text::number::{percent, show_number, whole_percent};
@@ -26,17 +27,21 @@ pub(crate) struct Goal<'a> {
     pub reason: Phrase,
     /// Whether it is open for want of the capacities that the table of capacity asks for.
     pub needs_capacity: bool,
-    /// Never empty. All have the same state and the same reason.
-    pub promises: Vec<&'a Promise>,
+    pub promise: &'a Promise,
 }
 
 impl Goal<'_> {
     pub fn state(&self) -> State {
-        self.promises[0].state
+        self.promise.state
     }
 
     pub fn kind(&self) -> Kind {
-        self.promises[0].kind
+        self.promise.kind
+    }
+
+    /// Whether the author has stated it as a goal. The others follow from a load, a key or a transaction.
+    pub fn is_stated(&self) -> bool {
+        !matches!(self.kind(), Kind::Load | Kind::Once | Kind::Atomicity | Kind::Check)
     }
 }
 
@@ -110,31 +115,18 @@ impl Heading {
 pub(crate) fn goals<'a>(w: &System<'_>, figures: &[Figure], promises: &'a Promises) -> Vec<Goal<'a>> {
     let mut sorted: Vec<&Promise> = promises.all().iter().collect_vec();
     sorted.order_by_cached_key(|promise| Heading::of(promise, w) as u8);
-    let mut all: Vec<Goal<'a>> = Vec::new();
+    let mut all = Vec::new();
     for promise in sorted {
         let (reason, needs_capacity) = reason(w, figures, promise);
-        let goal = Goal {
+        all.push(Goal {
             heading: Heading::of(promise, w),
             target: target(w, promise),
             reason,
             needs_capacity,
-            promises: vec![promise],
-        };
-        match all.last_mut().filter(|last| is_alike(last, &goal)) {
-            Some(last) => {
-                last.target += &phrase!("; {}", goal.target);
-                last.promises.push(promise);
-            }
-            None => all.push(goal),
-        }
+            promise,
+        });
     }
     all
-}
-
-fn is_alike(a: &Goal<'_>, b: &Goal<'_>) -> bool {
-    const IN_A_ROW: usize = 3;
-    let key = |goal: &Goal<'_>| (goal.heading, goal.state(), goal.needs_capacity, goal.promises[0].is_waived);
-    key(a) == key(b) && a.reason == b.reason && a.promises.len() < IN_A_ROW
 }
 
 fn target(w: &System<'_>, promise: &Promise) -> Phrase {
@@ -162,7 +154,7 @@ fn load(x: &WorkloadView<'_>) -> Option<Phrase> {
     text += &for_workload(x.system(), x.id);
     let reads = stated.mix().as_ref().and_then(|mix| mix.read).filter(|reads| reads.get() > 0.0 && reads.get() < 1.0);
     text.extend(reads.map(|reads| phrase!(", {} reads", percent(reads.get()))));
-    text.extend(stated.rate_avg().map(|mean| phrase!(", mean {mean}")));
+    text.extend(stated.rate_avg().filter(|mean| *mean != peak).map(|mean| phrase!(", mean {mean}")));
     let hot = crate::evaluation::numbers::served::hot_share(std::iter::once(x.clone()));
     text.extend((hot >= 0.01).then(|| phrase!(", {} for one key", percent(crate::text::number::rounded(hot, 2)))));
     if let Some(Burst { ratio: Some(ratio), length: Some(length), .. }) = stated.burst() {
@@ -203,6 +195,9 @@ fn is_supply(field: &FieldRef) -> bool {
 
 /// The reason for the state of a promise, and whether it needs the table of capacity.
 fn reason(w: &System<'_>, figures: &[Figure], promise: &Promise) -> (Phrase, bool) {
+    if promise.withdrawn.is_some() {
+        return (Phrase::new(), false);
+    }
     let mut sentences = Vec::new();
     let (supplies, others): (Vec<FieldRef>, Vec<FieldRef>) =
         promise.waits_for.iter().partition(|field| is_supply(field));
@@ -353,8 +348,8 @@ fn about_objective(slo: &SloView<'_>, figures: &[Figure]) -> Vec<Phrase> {
             facts.extend(stores().filter_map(|d| between_regions(&d, figures)).take(1));
         }
         _ => {
-            let waits =
-                sizing(w).rows.iter().filter(|row| row.field == slo.at.field("threshold") && row.need.is_some());
+            let waits = sizing(w).rows.iter().filter(|row| row.field == slo.at.field("threshold"));
+            let waits = waits.filter(|row| row.need.is_some() && !is_row_dismissed(w, row));
             facts.extend(waits.map(|row| phrase!("for {}, the {} is {}", row.name(), row.subject, row.cells()[1])));
         }
     }

@@ -4,15 +4,18 @@
 use crate::evaluation::numbers::checks::live::filled;
 use crate::evaluation::numbers::checks::{BuiltIn, Check, Outcome, Standing, Worksheet, Worst, percent, worksheet};
 use crate::evaluation::numbers::prelude::*;
+use crate::evaluation::numbers::sizing::{Row, Verdict};
+use crate::evaluation::promises::{Promises, State};
+use crate::evaluation::rules::dismissed::is_row_dismissed;
 use crate::evaluation::rules::{Counts, Judged, Listed, Method, for_variants};
 use crate::order::Order;
-use crate::text::{agree, count};
+use crate::text::{Authored, agree, count};
 
 /// Each option is judged as a whole brief, so only the first ones are.
 const MOST_OPTIONS: usize = 8;
 
 /// A built-in limit that no scenario or variant takes to this use has its rows in the record alone.
-const TIGHT: f64 = 0.8;
+pub(super) const TIGHT: f64 = 0.8;
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Limits {
@@ -31,6 +34,10 @@ pub(crate) struct Limit {
     pub shown: [String; 2],
     /// The same behind their arithmetic.
     pub sides: [Phrase; 2],
+    /// The arithmetic alone, and for a check its use in the other scenarios that matter.
+    pub because: Phrase,
+    /// The row of the table of capacity; `None` for a check.
+    pub row: Option<Row>,
     /// `None` without a result.
     pub usage: Option<f64>,
     /// Why it is open, or where it is missed although that is allowed.
@@ -55,6 +62,8 @@ pub(crate) struct Variant {
     pub option: Option<String>,
     pub sheet: Worksheet,
     pub errors: usize,
+    /// The state of each promise with the changes, by its id.
+    pub promises: Vec<(String, State)>,
     /// The headlines of the errors and warnings that it causes.
     pub new_problems: Vec<Phrase>,
     /// Why it cannot be calculated.
@@ -66,10 +75,23 @@ impl Variant {
         self.option.clone().unwrap_or_else(|| "With the changes".to_owned())
     }
 
+    fn opening(&self) -> Phrase {
+        self.option.as_ref().map_or(phrase!("with the changes"), |name| phrase!("with the option \"{name}\""))
+    }
+
+    /// A sentence on the problems that it causes, if there are any.
+    pub fn harm(&self) -> Option<Phrase> {
+        if self.problem.is_some() {
+            return Some(self.sentence());
+        }
+        let new = &self.new_problems;
+        let are = agree(new.len(), "this problem is", "these problems are");
+        (!new.is_empty()).then(|| phrase!("{}, {are} new: {}", self.opening(), Phrase::listed(new, 3)))
+    }
+
     /// "with the changes, the design has no error".
     pub fn sentence(&self) -> Phrase {
-        let opening =
-            self.option.as_ref().map_or(phrase!("with the changes"), |name| phrase!("with the option \"{name}\""));
+        let opening = self.opening();
         if let Some(problem) = &self.problem {
             return phrase!("{opening}, the brief is not valid: {problem}");
         }
@@ -85,6 +107,30 @@ impl Variant {
 impl Limit {
     pub fn is_exceeded(&self) -> bool {
         self.usage.is_some_and(|usage| usage > 1.0)
+    }
+
+    /// The higher, the earlier in the table. One that is open or a hazard in itself follows those that are exceeded.
+    pub fn rank(&self) -> f64 {
+        let usage = self.usage.unwrap_or(0.0);
+        if self.is_open || self.row.as_ref().is_some_and(|row| row.is_risk) { usage.max(1.0) } else { usage }
+    }
+
+    /// Its need or its limit. Those of a check are in the units of its author.
+    pub fn side(&self, side: usize) -> Phrase {
+        if self.row.is_some() { self.shown[side].as_str().into() } else { Phrase::of(Authored(&self.shown[side])) }
+    }
+
+    /// Whether a value that is not stated can raise its need.
+    pub fn is_lower_bound(&self) -> bool {
+        self.row.as_ref().is_some_and(|row| row.doubt.is_some() && !row.is_exceeded() || row.is_lower_bound())
+    }
+
+    /// Whether stated values show that it holds.
+    pub fn holds(&self) -> bool {
+        match &self.row {
+            Some(row) => row.verdict() == Verdict::Enough && !row.may_fill_within_a_year(),
+            None => !self.is_open && !self.is_exceeded(),
+        }
     }
 
     /// "117%", or "open".
@@ -108,15 +154,14 @@ impl Limits {
         let sheet = worksheet(w);
         let variants = variants(w, figures, today);
         let mut rows = sheet.checks.iter().filter_map(|check| of_check(check, &variants)).collect_vec();
-        for limit in &sheet.built_in {
+        for limit in sheet.built_in.iter().filter(|limit| !is_row_dismissed(w, &limit.row)) {
             // One row for each limit: its worst required scenario, or else the first that is not required.
             let first = || sheet.built_in.iter().find(|own| own.is_of(&limit.row));
             if sheet.worst_of(limit).or_else(first).is_some_and(|worst| std::ptr::eq(worst, limit)) {
-                rows.extend(of_built_in(sheet, limit, &variants));
+                rows.extend(of_built_in(w, limit, &variants));
             }
         }
-        let key = |row: &Limit| if row.is_open { 1.0 } else { row.usage.unwrap_or(0.0) };
-        rows.order_by(|a, b| key(b).total_cmp(&key(a)));
+        rows.order_by(|a, b| b.rank().total_cmp(&a.rank()));
         Self { rows, variants }
     }
 
@@ -163,8 +208,14 @@ fn variants(w: &System<'_>, figures: &[Figure], today: Option<Date>) -> Vec<Vari
     let before = Judged::new(&unchanged, method);
     let mut variants = Vec::new();
     for (option, sets) in all {
-        let mut variant =
-            Variant { option, sheet: Worksheet::default(), errors: 0, new_problems: Vec::new(), problem: None };
+        let mut variant = Variant {
+            option,
+            sheet: Worksheet::default(),
+            errors: 0,
+            promises: Vec::new(),
+            new_problems: Vec::new(),
+            problem: None,
+        };
         match brief.with_sets(&sets) {
             Ok(changed) => {
                 let after = Judged::new(&changed, method);
@@ -173,6 +224,10 @@ fn variants(w: &System<'_>, figures: &[Figure], today: Option<Date>) -> Vec<Vari
                 variant.new_problems.dedup();
                 variant.errors = Counts::of(&after.findings().open).errors;
                 variant.sheet = Worksheet::new(&after.system, w);
+                if variant.option.is_none() {
+                    let promises = Promises::of_variant(&after);
+                    variant.promises = promises.all().iter().map(|own| (own.id.clone(), own.state)).collect_vec();
+                }
             }
             Err(problems) => variant.problem = problems.first().map(Problem::words),
         }
@@ -192,16 +247,47 @@ fn of_check(check: &Check, variants: &[Variant]) -> Option<Limit> {
     let worst = check.worst.as_ref();
     Some(Limit {
         at: check.at,
-        name: check.text.as_str().into(),
-        scenario: worst.map(|worst| worst.outcome.words.clone()).unwrap_or_default(),
+        name: Phrase::of(Authored(&check.text)),
+        scenario: worst.map(|worst| check.scenario_of(&worst.outcome)).unwrap_or_default(),
         shown: worst.map(|worst| worst.outcome.shown.clone()).unwrap_or_default(),
         sides: worst.map(Worst::sides).unwrap_or_default().map(Phrase::from),
+        because: reasons(check),
+        row: None,
         usage: worst.map(|worst| worst.outcome.usage),
         remark,
         is_open: matches!(check.standing, Standing::Open(_)),
         threshold: worst.and_then(Worst::threshold).unwrap_or_default(),
         in_variants: variants.iter().map(|variant| in_variant(variant).unwrap_or_default()).collect_vec(),
     })
+}
+
+fn reasons(check: &Check) -> Phrase {
+    const OTHERS: usize = 2;
+    let Some(worst) = &check.worst else { return Phrase::new() };
+    let mut parts = Vec::new();
+    for (side, arithmetic) in worst.sides().into_iter().zip(&worst.arithmetic) {
+        if arithmetic.is_some() {
+            parts.push(Phrase::of(Authored(side)));
+        }
+    }
+    let is_miss = |outcome: &&Outcome| outcome.is_required && outcome.is_exceeded() && outcome.scenario != "peak";
+    let others = || check.other_outcomes().filter(|outcome| percent(outcome.usage) != percent(worst.outcome.usage));
+    let misses = others().filter(is_miss).take(OTHERS);
+    let usual = others().filter(|outcome| outcome.scenario == "peak");
+    let in_words = |outcome: &Outcome| {
+        if check.scenario_of(outcome).is_empty() {
+            phrase!("{} otherwise", percent(outcome.usage))
+        } else {
+            outcome.usage_in_words()
+        }
+    };
+    let others = Phrase::join(misses.chain(usual).map(in_words), "and");
+    let arithmetic = parts.joined("; ");
+    match (arithmetic.is_empty(), others.is_empty()) {
+        (_, true) => arithmetic,
+        (true, false) => phrase!("Its use is {others}"),
+        (false, false) => phrase!("{arithmetic}. Its use is {others}"),
+    }
 }
 
 fn not_required(misses: &[impl std::fmt::Display]) -> Phrase {
@@ -225,7 +311,8 @@ fn cell(before: &Check, after: &Check) -> Cell {
 }
 
 /// `None` where the table of capacity says it all, or where the limit stays far.
-fn of_built_in(sheet: &Worksheet, limit: &BuiltIn, variants: &[Variant]) -> Option<Limit> {
+fn of_built_in(w: &System<'_>, limit: &BuiltIn, variants: &[Variant]) -> Option<Limit> {
+    let sheet = worksheet(w);
     let mut in_variants = Vec::new();
     let mut is_moved = false;
     let mut highest = limit.usage;
@@ -246,17 +333,19 @@ fn of_built_in(sheet: &Worksheet, limit: &BuiltIn, variants: &[Variant]) -> Opti
     if optional.is_empty() && (!is_news || highest < TIGHT) {
         return None;
     }
-    let [_, need, has] = limit.row.cells();
+    let own = super::capacity::limit_of(&limit.row, variants.len());
+    let has_failure = w.written().scenario.get(&limit.scenario_id).is_some_and(|own| own.during.is_some());
+    let scenario = match (&limit.scenario, &limit.row.runs_out_in) {
+        (None, _) => own.scenario.clone(),
+        (Some(_), Some(case)) if own.scenario == *case && !has_failure => phrase!("{}, {case}", limit.words),
+        (Some(_), _) => limit.words.clone(),
+    };
     Some(Limit {
-        at: limit.row.at,
-        name: limit.row.title(),
-        scenario: limit.words.clone(),
-        sides: [phrase!("{need} ({})", limit.row.because), has.as_str().into()],
-        shown: [need, has],
+        scenario,
         usage: Some(limit.usage),
         remark: not_required(&optional),
-        is_open: false,
         threshold: limit.threshold().unwrap_or_default(),
         in_variants,
+        ..own
     })
 }

@@ -2,11 +2,27 @@
 
 use crate::evaluation::numbers::outcome::{Event, Lost, Outcome};
 use crate::evaluation::numbers::prelude::*;
+use crate::evaluation::rules::dismissed::dismissed;
+use crate::evaluation::rules::{Finding, PromiseKind};
 use crate::model::brief::catalogue::Kind;
 use crate::model::system::loss::regions;
 
-/// One or two sentences for each store whose behaviour is known, without the last full stop.
+pub(crate) fn stance_id(dataset: &FieldRef) -> String {
+    format!("cap-stance/{dataset}")
+}
+
+/// Those that are not dismissed, by themselves or with a finding on lost writes.
 pub(crate) fn stances(w: &System<'_>) -> Vec<(FieldRef, Phrase)> {
+    let mut all = all_stances(w);
+    all.retain(|(at, text)| {
+        let is_of_loss = |own: &Finding| own.at.contains(at) && own.rule.breaks.contains(&PromiseKind::NoLoss);
+        !w.dismisses_words(&stance_id(at), text) && !dismissed(w).iter().any(is_of_loss)
+    });
+    all
+}
+
+/// One or two sentences for each store whose behaviour is known, without the last full stop.
+pub(crate) fn all_stances(w: &System<'_>) -> Vec<(FieldRef, Phrase)> {
     let stance = |d: DatasetView<'_>| {
         let mut sentences = Vec::from_iter(calculated(&d).or_else(|| stated(&d)));
         sentences.extend(stale_reads(&d).filter(|_| !sentences.is_empty()));

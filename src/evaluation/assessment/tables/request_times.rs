@@ -3,6 +3,8 @@
 use crate::evaluation::numbers::latency::budget::{Budget, budgets, slowest_failure};
 use crate::evaluation::numbers::latency::waterfall::{Step, StepKind, Waterfall};
 use crate::evaluation::numbers::prelude::*;
+use crate::evaluation::rules::dismissed::dismissed;
+use crate::evaluation::rules::{Concern, Finding, PromiseKind};
 use crate::order::Order;
 use crate::text::number::{percent, rounded};
 
@@ -13,7 +15,18 @@ const NEGLIGIBLE: f64 = 0.01;
 /// A second time is named if it differs from the first by this share.
 const NOTICEABLE: f64 = 0.1;
 
+/// Those that are not dismissed, by themselves or with a finding on the time of a request.
 pub(crate) fn request_times(w: &System<'_>) -> Vec<Phrase> {
+    let is_of_time =
+        |own: &Finding| own.rule.concern == Concern::Latency && own.rule.breaks.contains(&PromiseKind::Objective);
+    if dismissed(w).iter().any(is_of_time) {
+        return Vec::new();
+    }
+    all_times(w).into_iter().filter(|(id, text)| !w.dismisses_words(id, text)).map(|(_, text)| text).collect_vec()
+}
+
+/// Each with its id as a statement.
+pub(crate) fn all_times(w: &System<'_>) -> Vec<(String, Phrase)> {
     let mut all = Vec::new();
     for budget in budgets(w) {
         let Some(x) = w.workload(budget.workload.name()).filter(is_timed) else { continue };
@@ -38,7 +51,7 @@ pub(crate) fn request_times(w: &System<'_>) -> Vec<Phrase> {
         if let Some((world, ms)) = slowest_failure(&x, budget) {
             text += &phrase!(". It takes at least {} {}", about(ms), world.opening());
         }
-        all.push(text);
+        all.push((format!("time/{}", x.at), text));
     }
     all
 }

@@ -3,6 +3,8 @@
 use super::{Cell, replicas_by_region};
 use crate::evaluation::numbers::outcome::{Event, Lost, Outcome, Writes};
 use crate::evaluation::numbers::prelude::*;
+use crate::evaluation::rules::dismissed::dismissed;
+use crate::evaluation::rules::{Finding, Topic};
 use crate::model::brief::catalogue::{Ability, Kind};
 use crate::text::count;
 
@@ -19,8 +21,40 @@ pub(crate) struct Store {
     pub is_sharded: bool,
 }
 
-/// The datasets, then the caches that are no dataset.
+impl Store {
+    /// The id of its calculated cells as a statement.
+    pub fn id(&self) -> String {
+        format!("replication/{}", self.at)
+    }
+
+    pub fn statement(&self) -> Phrase {
+        let loss =
+            self.machine_loss.known().map(|effect| phrase!("; if a machine fails: {effect}")).unwrap_or_default();
+        phrase!("a write to {} waits for {}{loss}", self.at.name(), self.write_waits_for)
+    }
+}
+
+/// The datasets, then the caches that are no dataset. Cells that are dismissed are empty.
 pub(crate) fn stores(w: &System<'_>) -> Vec<Store> {
+    let mut all = all_stores(w);
+    if !w.has_dismissals() {
+        return all;
+    }
+    for store in &mut all {
+        let is_of_machine = |finding: &Finding| {
+            finding.at.contains(&store.at) && matches!(finding.rule.topic, Topic::LostMachine | Topic::SlowFailover)
+        };
+        if w.dismisses_words(&store.id(), &store.statement()) {
+            store.write_waits_for = Cell::Irrelevant;
+            store.machine_loss = Cell::Irrelevant;
+        } else if dismissed(w).iter().any(is_of_machine) {
+            store.machine_loss = Cell::Irrelevant;
+        }
+    }
+    all
+}
+
+pub(crate) fn all_stores(w: &System<'_>) -> Vec<Store> {
     let caches = w.caches().filter(|cache| w.dataset(cache.id).is_none()).map(|cache| Store {
         at: cache.at,
         runs_as: Cell::Known(as_cache(&cache)),
@@ -172,7 +206,7 @@ fn shards(d: &DatasetView<'_>) -> Option<Phrase> {
         .shard_key()
         .as_ref()
         .filter(|columns| !columns.is_empty())
-        .map(|columns| phrase!(" by `{}`", columns.joined(", ")));
+        .map(|columns| phrase!(" by `{}`", Named(columns.join(", "))));
     let split = match (p.shards().filter(|shards| *shards > 1), key) {
         (Some(shards), key) => Some(phrase!("{}{}", count(shards, noun), key.unwrap_or_default())),
         (None, key) => key.filter(|_| p.shards().is_none()).map(|key| phrase!("split{key}")),

@@ -1,8 +1,10 @@
-//! Suggested tests with their alerts: one for each risk that a test can show, then one for each main failure.
+//! Tests with their alerts: one for each risk that a test can reproduce, then one for each main failure.
 
 use super::error_budget;
 use crate::evaluation::assessment::failures::{Kind, Row};
-use crate::evaluation::assessment::risks::{Risk, is_unsafe_repeat};
+use crate::evaluation::assessment::ranking::Entry;
+use crate::evaluation::assessment::risks::is_unsafe_repeat;
+use crate::evaluation::numbers::checks::{Check, RateKind, with_changes};
 use crate::evaluation::numbers::failover::leader_search_ms;
 use crate::evaluation::numbers::outcome::{Event, Lost, Outcome, Writes, can_take_longer, is_promoted_by_hand};
 use crate::evaluation::numbers::prelude::*;
@@ -11,6 +13,7 @@ use crate::evaluation::numbers::sizing::{Subject, sizing};
 use crate::evaluation::rules::wording::deepest_call;
 use crate::evaluation::rules::{Finding, PromiseKind, Topic};
 use crate::text::number::{per_s, percent, whole_percent};
+use crate::text::{Authored, slug};
 
 const MOST: usize = 6;
 /// The share of a limit at which an alert is suggested.
@@ -22,34 +25,115 @@ const HOUR_MS: f64 = 3_600_000.0;
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Test {
     pub action: Phrase,
+    /// These two may be empty.
     pub passes_if: Phrase,
-    /// May be empty.
     pub alert: Phrase,
+    /// The numbers of the risks that it reproduces.
+    pub risks: Vec<usize>,
+    /// Whether the author has written it.
+    pub is_stated: bool,
     /// The failure that it injects.
-    mode: FailureMode,
+    mode: Option<FailureMode>,
 }
 
 fn test(mode: FailureMode, action: Phrase, passes_if: impl Into<Phrase>, alert: impl Into<Phrase>) -> Test {
-    Test { action, passes_if: passes_if.into(), alert: alert.into(), mode }
+    let (passes_if, alert) = (passes_if.into(), alert.into());
+    Test { action, passes_if, alert, risks: Vec::new(), is_stated: false, mode: Some(mode) }
+}
+
+impl Test {
+    /// Its id as a statement.
+    pub fn id(&self) -> String {
+        format!("test/{}", slug(&self.action))
+    }
+
+    pub fn statement(&self) -> Phrase {
+        phrase!("{}; it passes if {}", self.action, self.passes_if)
+    }
+}
+
+/// The tests that are not dismissed: those of the risks, and at most `general` others.
+pub(crate) fn suggested(w: &System<'_>, entries: &[Entry<'_>], failures: &[Row], general: usize) -> Vec<Test> {
+    let mut all = all_tests(w, entries, failures);
+    let mut others = 0;
+    let mut calculated = 0;
+    all.retain(|test| {
+        if test.is_stated {
+            return true;
+        }
+        others += usize::from(test.risks.is_empty());
+        calculated += 1;
+        (!test.risks.is_empty() || others <= general) && calculated <= MOST
+    });
+    // A dismissed test leaves no room for another.
+    all.retain(|test| test.is_stated || !w.dismisses_words(&test.id(), &test.statement()));
+    all
 }
 
 /// Failures for which the brief has an experiment get no suggestion.
-pub(crate) fn suggested(w: &System<'_>, risks: &[Risk], failures: &[Row]) -> Vec<Test> {
-    let of_risks = risks.iter().filter_map(|risk| of_finding(w, risk.lead()));
+pub(crate) fn all_tests(w: &System<'_>, entries: &[Entry<'_>], failures: &[Row]) -> Vec<Test> {
+    let of_risks = entries.iter().filter_map(|entry| Some(Test { risks: vec![entry.number], ..of_risk(w, entry)? }));
     let causes = failures.iter().flat_map(|row| &row.causes);
     let of_failures = causes.filter_map(|(kind, part)| of_failure(w, *kind, (*part)?));
     let mut all: Vec<Test> = Vec::new();
-    for test in of_move(w).into_iter().chain(of_risks).chain(of_place(w)).chain(of_failures) {
-        if all.len() < MOST && !has_experiment(w, test.mode) && all.iter().all(|known| known.action != test.action) {
+    for test in of_risks.chain(of_move(w)).chain(of_place(w)).chain(of_failures) {
+        let is_same =
+            |known: &&mut Test| known.action == test.action && (!test.is_stated || known.passes_if == test.passes_if);
+        if let Some(known) = all.iter_mut().find(is_same) {
+            known.risks.extend(test.risks);
+        } else if !test.mode.is_some_and(|mode| has_experiment(w, mode)) {
             all.push(test);
         }
     }
-    // Any failure of requests shows in the burn rate, so this alert goes to the first such test without its own.
-    let mut without = all.iter_mut().filter(|test| test.alert.is_empty() && test.mode != FailureMode::MsgDup);
-    if let Some((test, alert)) = without.next().zip(burn_alert(w)) {
-        test.alert = alert.into();
-    }
     all
+}
+
+/// The test of its author, else its check in the scenario that breaks it, else the fault behind its finding.
+fn of_risk(w: &System<'_>, entry: &Entry<'_>) -> Option<Test> {
+    let check = entry.checks.first().copied();
+    let stated = entry.own.and_then(|(_, own)| own.passes_if.as_deref()).map(|text| Phrase::of(Authored(text)));
+    if let Some(action) = entry.own.and_then(|(_, own)| own.test.as_deref()) {
+        let of_check = check.map(|check| phrase!("{}: {}", Authored(&check.text), pass_mark(w, check)));
+        let passes_if = stated.or(of_check).unwrap_or_default();
+        let action = Phrase::of(Authored(action));
+        return Some(Test { action, passes_if, alert: Phrase::new(), risks: Vec::new(), is_stated: true, mode: None });
+    }
+    let of_checks = || entry.checks.iter().find_map(|check| of_check(w, check));
+    let suggested = of_checks().or_else(|| of_finding(w, entry.calculated?.lead()));
+    let Some(passes_if) = stated else { return suggested.filter(|_| !entry.is_accepted() && !entry.is_settled()) };
+    let action = suggested.map_or_else(|| phrase!("reproduce risk {}", entry.number), |test| test.action);
+    Some(Test { action, passes_if, alert: Phrase::new(), risks: Vec::new(), is_stated: true, mode: None })
+}
+
+/// `None` for arithmetic that no run can show: on settings alone, or on the mean of a long time.
+fn of_check(w: &System<'_>, check: &Check) -> Option<Test> {
+    let (rate, outcome) = (check.worst.as_ref()?.rate, check.decisive()?);
+    if rate == Some(RateKind::Mean) || rate.is_none() && outcome.scenario == "peak" {
+        return None;
+    }
+    let case = if outcome.scenario == "peak" {
+        phrase!("run the peak load")
+    } else {
+        phrase!("stage the case \"{}\"", outcome.words)
+    };
+    let action = phrase!("{case}, and measure \"{}\"", Authored(&check.text));
+    Some(Test { mode: None, ..test(FailureMode::Overload, action, pass_mark(w, check), "") })
+}
+
+/// The limit of a check once the changes are made, beside the need that is calculated for then.
+fn pass_mark(w: &System<'_>, check: &Check) -> Phrase {
+    let Some(before) = check.decisive() else { return Phrase::new() };
+    let changed = with_changes(w).and_then(|sheet| sheet.check(check.at.name()));
+    // A scenario that no longer differs from the peak has no result of its own.
+    let after =
+        changed.and_then(|own| own.outcomes.iter().find(|o| o.scenario == before.scenario).or(own.outcomes.first()));
+    let outcome = after.unwrap_or(before);
+    let [need, limit] = outcome.shown.each_ref().map(Authored);
+    if outcome.is_exceeded() || outcome.shown[0] == outcome.shown[1] {
+        phrase!("at most {limit}")
+    } else {
+        phrase!("at most {limit} (calculated: {need})")
+    }
 }
 
 fn has_experiment(w: &System<'_>, mode: FailureMode) -> bool {
@@ -60,7 +144,8 @@ fn has_experiment(w: &System<'_>, mode: FailureMode) -> bool {
     tested.filter_map(|id| w.failure(&id)).any(|failure| *failure.stated().mode() == Some(mode))
 }
 
-fn burn_alert(w: &System<'_>) -> Option<String> {
+/// Any failure of requests shows in the burn rate of their objective.
+pub(crate) fn burn_alert(w: &System<'_>) -> Option<String> {
     let (allowed, window) = error_budget(w).filter(|_| w.slos().all(|slo| slo.stated().alert_pairs().is_none()))?;
     let rate = Some(allowed * BURNT * window / HOUR_MS).filter(|rate| *rate < 1.0)?;
     Some(format!("errors above {} for 1h (2% of the budget)", percent(rate)))
@@ -158,11 +243,11 @@ fn of_finding(w: &System<'_>, finding: &Finding) -> Option<Test> {
     })
 }
 
-fn busy_threads(s: &ServiceView<'_>) -> Option<String> {
+fn busy_threads(s: &ServiceView<'_>) -> Option<Phrase> {
     let limit = s.system().threads_of(s.id)?;
     let instances = if *limit.stated().scope() == Some(LimitScope::Instance) { (*s.stated().replicas())? } else { 1 };
     let all = limit.stated().limit().as_ref()?.value()? * instances;
-    Some(format!("more than {} of {all} threads busy", (NEARLY * all as f64).floor()))
+    Some(phrase!("more than {} of {all} threads busy in {}", (NEARLY * all as f64).floor(), s.id))
 }
 
 fn of_hot_key(d: &DatasetView<'_>) -> Option<Test> {

@@ -1,6 +1,6 @@
 //! The rows of the table of capacity in the author's scenarios, and after a year of growth.
 
-use super::check::rounded_down;
+use super::check::threshold;
 use super::scenario::{Scenario, scaled_rate, scaled_rates};
 use crate::evaluation::numbers::prelude::*;
 use crate::evaluation::numbers::sizing::{Row, Weight, sizing};
@@ -29,7 +29,7 @@ impl BuiltIn {
     }
 
     pub fn threshold(&self) -> Option<String> {
-        Some(format!("{} times the peak", crate::text::number::thousands(rounded_down(self.reached_at?))))
+        Some(threshold(self.reached_at?, super::RateKind::Peak))
     }
 }
 

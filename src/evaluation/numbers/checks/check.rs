@@ -10,7 +10,7 @@ use super::units::{Units, digits_apart, fitting, percent};
 use crate::evaluation::numbers::prelude::*;
 use crate::model::brief::worksheet::Tag;
 use crate::text::number::{significant, thousands};
-use crate::text::{agree, listed};
+use crate::text::{Authored, agree, listed};
 
 #[derive(Debug, Clone)]
 pub(crate) struct Check {
@@ -99,10 +99,20 @@ impl Worst {
         phrase!("{opening}it needs {need}, and the limit is {limit}{usage}")
     }
 
-    /// "1.71 times the peak". It is rounded down, so that the check holds there.
     pub fn threshold(&self) -> Option<String> {
-        Some(format!("{} times {}", thousands(rounded_down(self.reached_at?)), self.rate?.words()))
+        Some(threshold(self.reached_at?, self.rate?))
     }
+}
+
+/// "1.71 times the peak", or "85.4% of the peak". It is rounded down, so that the limit holds there.
+pub(crate) fn threshold(times: f64, rate: RateKind) -> String {
+    let times = rounded_down(times);
+    if times == 1.0 {
+        return rate.words().to_owned();
+    } else if times < 1.0 {
+        return format!("{}% of {}", thousands(significant(100.0 * times)), rate.words());
+    }
+    format!("{} times {}", thousands(times), rate.words())
 }
 
 /// Three digits, rounded down.
@@ -116,6 +126,37 @@ impl Check {
     pub fn other_outcomes(&self) -> impl Iterator<Item = &Outcome> {
         let worst = self.worst.as_ref().map(|worst| &worst.outcome.scenario);
         self.outcomes.iter().filter(move |outcome| Some(&outcome.scenario) != worst)
+    }
+
+    /// The worst required result, unless that holds and one that is not required misses.
+    pub fn decisive(&self) -> Option<&Outcome> {
+        let worst = &self.worst.as_ref()?.outcome;
+        if worst.is_exceeded() {
+            return Some(worst);
+        }
+        self.other_misses().max_by(|a, b| a.usage.total_cmp(&b.usage)).or(Some(worst))
+    }
+
+    /// "429 threads if A takes 8 s": the need in one of its scenarios.
+    pub fn need_in(&self, outcome: &Outcome) -> Phrase {
+        let (need, scenario) = (Authored(&outcome.shown[0]), self.scenario_of(outcome));
+        if scenario.is_empty() { Phrase::of(need) } else { phrase!("{need} {scenario}") }
+    }
+
+    /// "429 threads if A takes 8 s, against 200 threads".
+    pub fn against_limit(&self, outcome: &Outcome) -> Phrase {
+        let need = self.need_in(outcome);
+        match (outcome.limit.size == 0.0, outcome.is_exceeded()) {
+            (true, true) => phrase!("{need}, where none is allowed"),
+            (true, false) => need,
+            (false, _) => phrase!("{need}, against {}", Authored(&outcome.shown[1])),
+        }
+    }
+
+    /// The words for the scenario of a result; empty for the stated values, if no rate is among them.
+    pub fn scenario_of(&self, outcome: &Outcome) -> Phrase {
+        let is_plain = outcome.scenario == "peak" && self.worst.as_ref().is_none_or(|worst| worst.rate.is_none());
+        if is_plain { Phrase::new() } else { outcome.words.clone() }
     }
 
     pub fn other_misses(&self) -> impl Iterator<Item = &Outcome> {

@@ -1,5 +1,7 @@
 //! Answers the figures and the claims of a text, and a line for `calc`.
 
+use std::sync::Arc;
+
 use dsbench_arithmetic::{Calculation, Formula, Meaning, Quantity, Test};
 
 use super::check::{Doubt, Trial, Worst};
@@ -9,6 +11,7 @@ use super::units::{Units, digits_apart, fitting, percent};
 use super::{Standing, with_changes, worksheet};
 use crate::evaluation::numbers::prelude::*;
 use crate::model::brief::worksheet::{Query, Subject, Tag, live_texts, placeholders};
+use crate::model::system::memo::Memo;
 
 /// A calculated formula.
 #[derive(Debug, Clone)]
@@ -253,7 +256,12 @@ pub(crate) fn filled_brief(w: &System<'_>) -> Option<Brief> {
 /// Renders from a brief whose texts have their figures in the place of their formulas.
 pub(crate) fn with_figures<T>(w: &System<'_>, render: impl FnOnce(&System<'_>) -> T) -> T {
     match filled_brief(w) {
-        Some(filled) => render(&System::new(&filled)),
+        Some(filled) => {
+            let memo = Memo { dismissed: Arc::clone(&w.memo.dismissed), ..Memo::default() };
+            let mut system = System::new(&filled);
+            system.memo = Arc::new(memo);
+            render(&system)
+        }
         None => render(w),
     }
 }

@@ -13,7 +13,8 @@ mod units;
 mod usage;
 
 pub(crate) use built_in::BuiltIn;
-pub(crate) use check::{Check, Outcome, Standing, Worst};
+pub(crate) use check::{Check, Outcome, Standing, Worst, threshold};
+pub(crate) use facts::RateKind;
 pub(crate) use units::{HIGHEST_SHOWN, percent};
 
 use super::prelude::*;

@@ -21,6 +21,7 @@ mod stores;
 mod subject;
 
 pub(crate) use cases::is_specific;
+pub(crate) use measure::Measure;
 pub(crate) use recovery::Step;
 pub(crate) use row::{NeededRate, Occupancy, Relief, Resource, Row, Verdict, Weight};
 pub(crate) use subject::{Member, Subject};
@@ -147,7 +148,7 @@ fn of_part(cases: &Cases<'_>, part: usize) -> Vec<Row> {
             storage::name_item_size(&d, row);
         }
     }
-    if let Some(load) = rows.first_mut().filter(|row| row.measure == measure::Measure::Rate) {
+    if let Some(load) = rows.first_mut().filter(|row| row.measure == Measure::Rate) {
         load.remarks.extend(cases.incoming[part].iter().find_map(|edge| cases.uncounted_cache(*edge)));
     }
     rows

@@ -3,7 +3,7 @@
 use super::ITEM_AS_REQUEST;
 use super::cases::{Kind, Worst};
 use super::measure::{Measure, number, time_left};
-use super::{Step, Subject};
+use super::{Member, Step, Subject};
 use crate::evaluation::numbers::prelude::*;
 use crate::model::system::load::exceeds;
 
@@ -231,6 +231,11 @@ impl Row {
     /// "rails, each instance".
     pub fn title(&self) -> Phrase {
         if self.name().is_empty() { Phrase::of(self.subject) } else { phrase!("{}, {}", self.at.named(), self.subject) }
+    }
+
+    /// Its id as a statement: `limit/service.rails#each-instance`.
+    pub fn id(&self) -> String {
+        format!("limit/{}#{}", self.at, crate::text::slug(&self.subject.to_string()))
     }
 
     /// Whether the need is above the supply, proven or not.
@@ -463,6 +468,34 @@ impl Row {
             (_, Measure::Time) if has.is_empty() => phrase!("for {name}, the {subject} is {need}"),
             (_, Measure::Time) => phrase!("for {name}, the {subject} is {need} ({has})"),
             _ => phrase!("{name} needs {need} ({subject}){}", but("has")),
+        }
+    }
+
+    /// The condition on a supply that is not stated: "each instance of rails handles 38/s".
+    pub fn requirement(&self) -> Phrase {
+        let ([_, need, _], name, subject) = (self.cells(), self.name(), self.subject);
+        match (subject, self.resource) {
+            _ if name.is_empty() => phrase!("the {subject} can carry {need}"),
+            _ if self.measure == Measure::Time => phrase!("for {name}, {need} is acceptable as the {subject}"),
+            (Subject::Each(Member::ActiveInstance) | Subject::Busiest(_), _) => {
+                phrase!("the {subject} of {name} handles {need}")
+            }
+            (Subject::Each(_), _) => phrase!("{subject} of {name} handles {need}"),
+            (_, Resource::Connections) => phrase!("{name} accepts {need} connections"),
+            (Subject::Gate { noun, callee: None, is_each: true }, Resource::Threads) => {
+                phrase!("each instance of {name} has {need} {noun}")
+            }
+            (Subject::Plain(noun), Resource::Threads) => phrase!("{name} has {need} {noun}"),
+            (_, Resource::Threads) => phrase!("{name} has {need} ({subject})"),
+            (_, Resource::Disk | Resource::Backlog | Resource::ReplicationLog) => {
+                phrase!("{name} has room for {need} ({subject})")
+            }
+            (Subject::Plain(_), Resource::Requests | Resource::RateLimit)
+                if self.field == self.at.field("capacity") =>
+            {
+                phrase!("{name} handles {need}")
+            }
+            _ => phrase!("{name} handles {need} ({subject})"),
         }
     }
 

@@ -5,7 +5,7 @@ use foldhash::HashSet;
 use crate::evaluation::numbers::checks::{Standing, with_changes};
 use crate::evaluation::rules::BROKEN_CHECK;
 use crate::evaluation::rules::keys::key_text;
-use crate::evaluation::rules::merge::merged_into;
+use crate::evaluation::rules::merge::{Located, merged_into};
 use crate::evaluation::rules::prelude::*;
 use crate::text::some_of;
 
@@ -29,6 +29,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         .zip(merged_into(&before))
         .filter(|(f, merged)| merged.is_none() && f.grade().is_proven())
         .filter(|(f, _)| f.rule() != &BROKEN_CHECK || !holds_with_changes(w, f.at()))
+        .filter(|(f, _)| !is_decided(w, **f))
         .map(|(f, _)| key_text(f.rule(), f.at()))
         .filter(|key| !addressed.contains(key.as_str()))
         .collect_vec();
@@ -39,6 +40,12 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let named = some_of(&open, NAMED);
         finding.says(format!("no change addresses {named}")).advise("list the finding in a change, or waive it")
     });
+}
+
+fn is_decided(w: &System<'_>, finding: &dyn Located) -> bool {
+    let (brief, key) = (w.written(), key_text(finding.rule(), finding.at()));
+    covering_risk(brief, finding.rule(), finding.at()).is_some_and(|risk| brief.has_decided(risk))
+        || brief.dismissal.iter().any(|dismissal| names_finding(dismissal.id(), &key))
 }
 
 /// A change addresses a check by its `set`, without naming the finding.

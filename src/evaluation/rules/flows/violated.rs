@@ -79,7 +79,7 @@ fn fix(brief: &Brief, invariant: &Judged, repair: Repair) -> Fix {
 pub(crate) fn violations(flows: &Flows, brief: &Brief, today: Option<Date>) -> Report {
     let mut out = Out::new(&[], today);
     report(&RULE, flows, &mut out, &|_, finding| finding.advise("`dsbench check` searches for a fix"));
-    let (open, waived) = crate::evaluation::rules::merge::settle(out.findings, brief, today);
+    let (open, waived) = crate::evaluation::rules::merge::settle(out.findings, brief, &[], today);
     Report { open, waived, not_judged: Vec::new() }
 }
 

@@ -17,7 +17,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let (Standing::Broken, Some(worst)) = (&after.standing, &after.worst) else { continue };
         // An author who has accepted a broken check need not plan a change for it.
         let key = format!("{}/{}", super::BROKEN_CHECK.id, after.at);
-        let is_accepted = w.written().waiver.iter().any(|waiver| waiver.finding.as_deref() == Some(&key));
+        let is_accepted = w.written().waiver.iter().any(|waiver| waiver.finding.as_deref() == Some(&key))
+            || w.written().risk.values().any(|risk| risk.accepted.is_some() && risk.has_check(after.at.name()));
         let usage_before = before.worst.as_ref().map_or(0.0, |worst| worst.outcome.usage);
         if is_accepted && worst.outcome.usage <= usage_before {
             continue;
@@ -29,10 +30,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
                     "make the changes smaller, or add one that raises this limit",
                 )
             } else if worst.outcome.usage == usage_before {
-                (
-                    phrase!("no change affects it"),
-                    "add a change with a `set` that makes it hold, or accept it with a waiver",
-                )
+                (phrase!("no change affects it"), "add a change with a `set` that makes it hold, or accept its risk")
             } else {
                 (
                     phrase!("the changes are not enough: {}", worst.comparison()),

@@ -1,7 +1,7 @@
 //! MET-02: a required answer is missing.
 
 use crate::evaluation::rules::essential::has_own_rule;
-use crate::evaluation::rules::merge::{is_waived, merged_into};
+use crate::evaluation::rules::merge::{is_set_aside, merged_into};
 use crate::evaluation::rules::prelude::*;
 use crate::evaluation::rules::required::{Awaited, each};
 
@@ -12,7 +12,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     let open =
         before.iter().zip(merged_into(&before)).filter(|(f, merged)| merged.is_none() && f.grade() == Grade::Open);
     let awaited: Awaited =
-        open.filter(|(f, _)| !is_waived(**f, w.written(), out.today)).flat_map(|(f, _)| f.waits_for()).collect();
+        open.filter(|(f, _)| !is_set_aside(**f, w.written(), out.today)).flat_map(|(f, _)| f.waits_for()).collect();
     each(w, false, &mut |missing| {
         if !missing.is_required(w, &awaited) || has_own_rule(&missing.at) {
             return;

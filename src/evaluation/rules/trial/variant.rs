@@ -58,6 +58,7 @@ impl<'a> Judged<'a> {
     pub(crate) fn new(brief: &'a Brief, method: Method) -> Self {
         let mut system = System::new(brief).simulating(method.simulates);
         system.sharing = method.sharing;
+        system.is_variant = true;
         Self { system, method, figures: OnceCell::new(), findings: OnceCell::new() }
     }
 

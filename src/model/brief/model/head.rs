@@ -12,6 +12,10 @@ record! {
         purpose: String = O since 2 range (1.0, MARKDOWN) was (1.0, 120.0) effect Recorded;
         /// The problem that the design solves, in Markdown.
         problem: String = O since 5 range (1.0, MARKDOWN) effect Recorded;
+        /// Your decision or advice, in Markdown; it opens the document.
+        recommendation: String = O since 7 range (1.0, MARKDOWN) unstated "a calculated verdict" effect Recorded;
+        /// How the design works, in Markdown; it stands below the diagram.
+        design: String = O since 7 range (1.0, MARKDOWN) unstated "the path of a request" effect Recorded;
         /// Other designs that were considered, in Markdown; an `option` also gets numbers.
         alternatives: String = O since 5 range (1.0, MARKDOWN) effect Recorded;
         /// Risks that the author sees, in Markdown; a `risk` also has an owner and a rating.
@@ -86,5 +90,11 @@ record! {
         target: String = H when "for one goal" range (1.0, 80.0) effect Recorded;
         /// Priority relative to other goals.
         priority: GoalPriority = D unstated "must" default r#""must""# suggest "must" effect Recorded;
+        /// Checks that give its result.
+        checks: Vec<Ref<ToCheck>> = O since 7 unstated "none" effect Recorded;
+        /// Risk that threatens it.
+        risk: Ref<ToRisk> = O since 7 unstated "none" effect Recorded;
+        /// Calculated goals whose rows it replaces, each by its id or its entity.
+        promises: Vec<Ref<ToStatement>> = O since 7 unstated "none" effect Recorded;
     }
 }

@@ -56,6 +56,18 @@ record! {
 }
 
 record! {
+    /// A calculated statement that does not apply to this system.
+    Dismissal {
+        /// Its id, as `dsbench dismiss` lists it.
+        statement: Ref<ToStatement> = O;
+        /// Why it does not apply.
+        because: String = O range (1.0, 400.0) remark "the statement stays without it";
+        /// Hash of its inputs; the statement returns when they change.
+        inputs: String = O range (8.0, 8.0) remark "`check` warns without it";
+    }
+}
+
+record! {
     /// Part of a review_note: points.
     Point {
         /// Text of the comment.

@@ -134,7 +134,7 @@ record! {
         change: Map<Change>;
         /// Deployment paths to production.
         change_path: Map<ChangePath>;
-        /// Risks that are known and accepted.
+        /// Risks that the author sees, the most important first.
         risk: Map<Risk>;
         /// Designs that were considered, and why they were chosen or rejected.
         option: Rows<DesignOption> = since 2;
@@ -144,6 +144,8 @@ record! {
         skipped: Rows<Skipped>;
         /// Findings that are accepted with a reason.
         waiver: Rows<Waiver>;
+        /// Calculated statements that do not apply.
+        dismissal: Rows<Dismissal> = since 7;
         /// Reviews by other tools.
         review_note: Rows<ReviewNote>;
         /// Reviews by people.

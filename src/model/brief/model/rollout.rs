@@ -106,6 +106,8 @@ record! {
         phase: Ref<ToPhase> = D unstated "the last";
         /// Findings that the change resolves.
         findings: Vec<Ref<ToFinding>> = O unstated "none";
+        /// Risks that it addresses, in place of their suggested fixes.
+        r#for: Vec<Ref<ToRisk>> = O since 7 unstated "those whose checks its `set` mends";
     }
 }
 
@@ -138,6 +140,18 @@ record! {
 record! {
     /// A known risk.
     Risk {
+        /// Its consequence, in one sentence.
+        headline: String = O since 7 range (1.0, 200.0) effect Recorded;
+        /// Checks that measure it; it is settled once they all hold.
+        checks: Vec<Ref<ToCheck>> = O since 7 unstated "none";
+        /// Findings that it stands for, each by its key or its rule.
+        findings: Vec<Ref<ToStatement>> = O since 7 unstated "none";
+        /// Why it is left as it is.
+        accepted: String = O since 7 range (1.0, 400.0);
+        /// How to reproduce it.
+        test: String = O since 7 range (1.0, 400.0) unstated "a suggested test" effect Recorded;
+        /// The result with which that test passes.
+        passes_if: String = O since 7 range (1.0, 400.0) unstated "the limit of its check" effect Recorded;
         /// What sort of risk it is.
         kind: RiskKind = D effect Recorded;
         /// The event and its harm, in Markdown.

@@ -7,7 +7,7 @@ use crate::model::brief::links::{references, without};
 use crate::model::brief::{Brief, Edit, Id, PhaseKind, Value};
 
 /// The worksheet, and tables about the change and the review. They keep naming the parts of all times.
-const TIMELESS: [&str; 13] = [
+const TIMELESS: [&str; 14] = [
     "values",
     "check",
     "scenario",
@@ -18,6 +18,7 @@ const TIMELESS: [&str; 13] = [
     "open_question",
     "skipped",
     "waiver",
+    "dismissal",
     "review",
     "review_note",
     "notes",

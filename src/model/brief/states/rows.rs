@@ -26,6 +26,10 @@ pub(crate) struct Row {
 }
 
 impl Row {
+    pub fn table(&self) -> &str {
+        self.part.split_once('.').map_or(&self.part, |(table, _)| table)
+    }
+
     pub fn name(&self) -> &str {
         self.part.split_once('.').map_or(&self.part, |(_, id)| id)
     }

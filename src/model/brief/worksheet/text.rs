@@ -10,7 +10,7 @@ use crate::model::brief::{Brief, Id, Value};
 use crate::text::markdown::{code_ranges, is_within};
 
 /// The tables whose texts are prose. Others hold code, such as steps and queries, in which braces have a meaning.
-const PROSE: [&str; 13] = [
+const PROSE: [&str; 14] = [
     "brief",
     "goal",
     "check",
@@ -22,6 +22,7 @@ const PROSE: [&str; 13] = [
     "risk",
     "option",
     "waiver",
+    "dismissal",
     "open_question",
     "alert",
 ];
@@ -79,8 +80,11 @@ impl Tag {
             ("growth" | "year", ..) if brief.workload.values().any(|own| own.growth.is_some()) => Ok(Self::Growth),
             ("growth" | "year", ..) => Err(mistake("a scenario of the brief").help("state the `growth` of a workload")),
             _ => {
-                let options =
-                    brief.option.iter().map(|option| tag_of(option.name.as_deref().unwrap_or_default())).collect_vec();
+                let options = brief
+                    .option
+                    .iter()
+                    .map(|option| crate::text::slug(option.name.as_deref().unwrap_or_default()))
+                    .collect_vec();
                 if let Some(place) = options.iter().position(|name| !name.is_empty() && name == word) {
                     return Ok(Self::Option(place));
                 }
@@ -95,11 +99,6 @@ impl Tag {
             }
         }
     }
-}
-
-/// `prompt-caching` for the option "Prompt caching".
-fn tag_of(name: &str) -> String {
-    name.to_lowercase().split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect_vec().join("-")
 }
 
 /// Whether the claim that a text begins with is `holds`, and the length of that word.

@@ -47,7 +47,7 @@ pub(super) fn draw(app: &mut App, frame: &mut Frame, area: Rect) {
     let free = |sections: &[Section]| rows.saturating_sub(sections.iter().map(|(.., lines)| lines.len() + 1).sum());
     let rest = |app: &App, cells, rows| others::section(&app.session, (cells, rows), &t);
     let limit = |cells| {
-        let lines = hanging(" ", facts.capacity().first_limit.as_ref()?, cells, Role::Text, &t);
+        let lines = hanging(" ", &facts.first_limit()?, cells, Role::Text, &t);
         Some(("First limit".to_owned(), false, lines))
     };
     let mut main = vec![first];

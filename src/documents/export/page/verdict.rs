@@ -1,0 +1,138 @@
+//! The first sentences of a document: the recommendation of its author, or else a calculated verdict.
+
+use super::{Page, line, paragraphs};
+use crate::collect::CollectVec;
+use crate::documents::decision::prose::{capital, count, counted};
+use crate::documents::export::blocks::stated;
+use crate::documents::export::escape::{code, markdown};
+use crate::evaluation::assessment::open_questions::open_questions;
+use crate::evaluation::assessment::ranking::Entry;
+use crate::evaluation::assessment::tables::capacity::first_limit;
+use crate::evaluation::assessment::tables::limits::Limit;
+use crate::evaluation::assessment::tables::own_goals::is_resolved;
+use crate::evaluation::promises::State;
+use crate::evaluation::rules::{Grade, Listed, PromiseKind};
+use crate::text::{agree, join, phrase};
+
+pub(super) fn verdict(p: &Page<'_>) -> String {
+    if p.system().head().stated().recommendation().is_none() {
+        return line([calculated(p), not_enough(p), deciding_limit(p), still_open(p), approval(p)]);
+    }
+    let is_told = p.places("introduction") || p.places("recommendation");
+    let own = if is_told { String::new() } else { recommendation(p) };
+    paragraphs([own, line([undecided(p), not_enough(p), approval(p)])])
+}
+
+pub(in crate::documents::export) fn recommendation(p: &Page<'_>) -> String {
+    let Some(text) = p.system().head().stated().recommendation().as_deref() else { return String::new() };
+    stated(if text.trim_start().starts_with("**") { "" } else { "**Recommendation.**" }, text)
+}
+
+fn calculated(p: &Page<'_>) -> String {
+    let (brief, entries) = (p.system().written(), p.entries());
+    let open = entries.iter().filter(|entry| entry.needs_decision()).collect_vec();
+    let need = format!("{} {} a decision.", count(open.len() as u64), agree(open.len(), "risk needs", "risks need"));
+    if open.iter().any(|entry| entry.is_error()) {
+        return format!("**Not ready: {need}**");
+    } else if !open.is_empty() {
+        return format!("**{}**", capital(&need));
+    } else if entries.iter().any(|entry| entry.calculated.is_some() || entry.is_error()) {
+        return "**Each risk has a decision.**".to_owned();
+    }
+    let has_parts =
+        !(brief.service.is_empty() && brief.dataset.is_empty() && brief.flow.is_empty() && brief.lock.is_empty());
+    if !has_parts && brief.check.is_empty() && entries.is_empty() {
+        return format!("**No system is described yet.** {} asks for it.", code(&format!("dsbench ask {}", p.source)));
+    }
+    let accepted = p.design.report.waived.iter().filter(|(finding, _)| finding.grade().is_proven()).count();
+    let further = if entries.is_empty() { "" } else { "further " };
+    match accepted {
+        0 if is_sound(p) => format!("**Ready for approval: no {further}risk was found in the stated values.**"),
+        0 => format!("**No {further}risk was found in the stated values.**"),
+        n => format!("**No risk needs a decision; {} {} accepted.**", count(n as u64), agree(n, "is", "are")),
+    }
+}
+
+/// Silence approves nothing: some limit has to hold, the peak load has to be calculated, and no goal may be broken.
+fn is_sound(p: &Page<'_>) -> bool {
+    let limits = p.limits();
+    let has_checks = limits.main.iter().any(|limit| limit.row.is_none());
+    let mut is_sound = limits.every().iter().any(|limit| limit.holds())
+        && limits.main.iter().all(|limit| !limit.is_exceeded() && !limit.is_open);
+    for promise in p.design.promises().all() {
+        let is_unknown_load = promise.kind == PromiseKind::Load && promise.state != State::Kept && !has_checks;
+        is_sound &= promise.state != State::Broken && !is_unknown_load;
+    }
+    is_sound
+}
+
+/// A recommendation can be older than the results below it.
+fn undecided(p: &Page<'_>) -> String {
+    let open = p.entries().iter().filter(|entry| entry.needs_decision()).map(|entry| entry.number).collect_vec();
+    match open[..] {
+        [] => String::new(),
+        [only] => format!("Risk {only} has no decision yet."),
+        [_, _] | [_, _, _] => format!("Risks {} have no decision yet.", join(&open, "and")),
+        _ => format!("{} risks have no decision yet.", capital(&count(open.len() as u64))),
+    }
+}
+
+fn not_enough(p: &Page<'_>) -> String {
+    let is_left =
+        |entry: &Entry<'_>| entry.sets_values(p.system()) && !entry.is_accepted() && !is_resolved(p.system(), entry);
+    p.entries_named(is_left).map_or_else(String::new, |risks| format!("**The changes are not enough for {risks}.**"))
+}
+
+/// Beside a calculated risk, a limit that holds decides nothing.
+fn deciding_limit(p: &Page<'_>) -> String {
+    let is_known = |limit: &&Limit| limit.usage.is_some() && !limit.is_open && (limit.is_exceeded() || limit.holds());
+    let tightest = p.limits().main.iter().find(is_known);
+    let is_exceeded = tightest.is_some_and(Limit::is_exceeded);
+    if !is_exceeded && !p.design.risks().is_empty() {
+        return String::new();
+    }
+    let first = first_to_run_out(p);
+    let Some(limit) = tightest.filter(|_| first.is_empty()) else { return first };
+    let (name, has) = match &limit.row {
+        Some(row) => (p.text(&limit.name), p.text(row.measure.show(row.has.unwrap_or_default()))),
+        None => (format!("\"{}\"", p.text(&limit.name)), p.text(limit.side(1))),
+    };
+    let need = p.text(phrase!("{} {}", limit.side(0), limit.scenario));
+    format!(
+        "The {} limit is {name}: {}, against {has}.",
+        if is_exceeded { "deciding" } else { "tightest" },
+        need.trim_end()
+    )
+}
+
+/// The limit that a growing load reaches first; empty if one is exceeded already, or beside checks, which it does not count.
+pub(super) fn first_to_run_out(p: &Page<'_>) -> String {
+    let has_room = p.limits().main.iter().all(|limit| limit.row.is_some() && !limit.is_exceeded());
+    first_limit(p.system()).filter(|_| has_room).map(|first| p.sentence(first)).unwrap_or_default()
+}
+
+/// The goals and questions that could still change a verdict without a risk.
+fn still_open(p: &Page<'_>) -> String {
+    if p.entries().iter().any(|entry| entry.needs_decision() || entry.calculated.is_some()) {
+        return String::new();
+    }
+    let w = p.system();
+    let questions = open_questions(w, &p.design.report.open, &[]).len() + w.stated().open_question().len();
+    let counts = [(super::goals::count_open(p), "goal"), (questions, "question")];
+    let open = counts.iter().filter(|(n, _)| *n > 0).map(|(n, noun)| counted(*n as u64, noun)).collect_vec();
+    let all: usize = counts.iter().map(|(n, _)| n).sum();
+    if all == 0 {
+        String::new()
+    } else {
+        format!("{} {} still open.", capital(&join(open, "and")), agree(all, "is", "are"))
+    }
+}
+
+fn approval(p: &Page<'_>) -> String {
+    let approval = p.system().head().stated().approval().as_ref();
+    let Some((by, on)) = approval.and_then(|approval| approval.by.as_deref().zip(approval.on)) else {
+        return String::new();
+    };
+    let has_error = p.design.risks().iter().any(|risk| risk.lead().grade() == Grade::Error);
+    format!("Approved by {} on {on}{}.", markdown(by), if has_error { ", but an error is open now" } else { "" })
+}

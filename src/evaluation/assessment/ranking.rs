@@ -1,0 +1,106 @@
+//! The one numbered list of risks: those of the author and the calculated ones, each with its decision.
+
+use super::risks::Risk;
+use crate::collect::{CollectVec, OptionalList};
+use crate::evaluation::numbers::checks::{Check, Outcome, Standing, is_mended_by, worksheet};
+use crate::evaluation::rules::{Grade, Listed};
+use crate::model::brief::{self, Change, Id, names_finding};
+use crate::model::system::System;
+use crate::order::Order;
+
+#[derive(Debug)]
+pub(crate) struct Entry<'a> {
+    pub number: usize,
+    /// At least one of these two exists.
+    pub own: Option<(Id, &'a brief::Risk)>,
+    pub calculated: Option<&'a Risk>,
+    /// The checks that measure it, the highest use first.
+    pub checks: Vec<&'a Check>,
+    /// The changes of the author that address it.
+    pub changes: Vec<Id>,
+}
+
+pub(crate) fn entries<'a>(w: &'a System<'_>, risks: &'a [Risk]) -> Vec<Entry<'a>> {
+    let brief = w.written();
+    let first = if brief.ranks_risks() { 1 } else { risks.len() + 1 };
+    let mut all = Vec::new();
+    for ((id, own), number) in brief.risk.iter().zip(first..) {
+        let calculated = risks.iter().find(|risk| risk.own == Some(*id));
+        all.push(Entry::new(w, number, Some((*id, own)), calculated));
+    }
+    for risk in risks.iter().filter(|risk| risk.own.is_none()) {
+        all.push(Entry::new(w, risk.number, None, Some(risk)));
+    }
+    all.order_by_key(|entry| entry.number);
+    all
+}
+
+/// The check with the highest use comes first.
+pub(crate) fn by_use(checks: &mut [&Check]) {
+    let usage = |check: &Check| check.decisive().map_or(0.0, |outcome| outcome.usage);
+    checks.order_by(|a, b| usage(b).total_cmp(&usage(a)));
+}
+
+impl<'a> Entry<'a> {
+    fn new(w: &'a System<'_>, number: usize, own: Option<(Id, &'a brief::Risk)>, calculated: Option<&'a Risk>) -> Self {
+        let is_measure = |check: &&Check| {
+            own.is_some_and(|(_, own)| own.has_check(check.at.name()))
+                || calculated.is_some_and(|risk| risk.concerns(&check.at, |_| true))
+        };
+        let mut checks = worksheet(w).checks.iter().filter(is_measure).collect_vec();
+        by_use(&mut checks);
+        let mut entry = Self { number, own, calculated, checks, changes: Vec::new() };
+        for (id, change) in &w.written().change {
+            if entry.is_addressed_by(w, change) {
+                entry.changes.push(*id);
+            }
+        }
+        entry
+    }
+
+    pub fn is_addressed_by(&self, w: &System<'_>, change: &Change) -> bool {
+        let mut findings = self.calculated.iter().flat_map(|risk| &risk.findings);
+        if findings.any(|finding| change.findings.elements().any(|name| names_finding(name, &finding.key()))) {
+            return true;
+        }
+        match (self.own, &change.set) {
+            (Some((id, _)), _) if change.r#for.is_some() => change.is_for(id),
+            (_, Some(set)) => self.checks.iter().any(|check| is_mended_by(w, check, set)),
+            (_, None) => false,
+        }
+    }
+
+    /// Whether its checks hold in every scenario, and it stands for nothing else.
+    pub fn is_settled(&self) -> bool {
+        let holds =
+            |check: &&Check| check.standing == Standing::Kept && !check.outcomes.iter().any(Outcome::is_exceeded);
+        self.calculated.is_none()
+            && self.own.is_some_and(|(_, own)| own.findings.is_none())
+            && !self.checks.is_empty()
+            && self.checks.iter().all(holds)
+    }
+
+    pub fn is_accepted(&self) -> bool {
+        self.own.is_some_and(|(_, own)| own.accepted.is_some())
+    }
+
+    /// Whether the author has planned something against it.
+    pub fn is_addressed(&self) -> bool {
+        !self.changes.is_empty() || self.own.is_some_and(|(_, own)| own.mitigation.is_some())
+    }
+
+    /// Whether one of its changes sets values, so that its checks can tell whether that is enough.
+    pub fn sets_values(&self, w: &System<'_>) -> bool {
+        self.changes.iter().filter_map(|id| w.written().change.get(id)).any(|change| change.set.is_some())
+    }
+
+    pub fn needs_decision(&self) -> bool {
+        !self.is_settled() && !self.is_accepted() && !self.is_addressed()
+    }
+
+    /// Whether the stated values prove that it harms users or data.
+    pub fn is_error(&self) -> bool {
+        self.checks.iter().any(|check| check.standing == Standing::Broken)
+            || self.calculated.is_some_and(|risk| risk.findings.iter().any(|finding| finding.grade() == Grade::Error))
+    }
+}

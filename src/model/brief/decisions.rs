@@ -1,0 +1,40 @@
+//! The decisions of the author on risks: their rank, the findings that they stand for, and their changes.
+
+use super::{Brief, Change, Id, Risk};
+use crate::collect::OptionalList;
+
+/// Whether a name in the brief means a finding: it is its key, or the id of its rule.
+pub(crate) fn names_finding(name: &str, key: &str) -> bool {
+    let rule = key.split_once('/').map_or(key, |(rule, _)| rule);
+    name.eq_ignore_ascii_case(key) || name.eq_ignore_ascii_case(rule)
+}
+
+impl Risk {
+    /// An entry of a plain register has none of these fields, and its place in the file means nothing.
+    fn is_ranked(&self) -> bool {
+        self.headline.is_some() || self.checks.is_some() || self.findings.is_some() || self.accepted.is_some()
+    }
+
+    pub(crate) fn has_check(&self, check: &str) -> bool {
+        self.checks.elements().any(|own| **own == *check)
+    }
+}
+
+impl Change {
+    pub(crate) fn is_for(&self, risk: Id) -> bool {
+        self.r#for.elements().any(|own| own.id == risk)
+    }
+}
+
+impl Brief {
+    /// Whether the risks of the author come before the calculated ones.
+    pub(crate) fn ranks_risks(&self) -> bool {
+        self.risk.values().any(Risk::is_ranked)
+    }
+
+    /// Whether a risk of the author is accepted, or has a change or a mitigation.
+    pub(crate) fn has_decided(&self, id: Id) -> bool {
+        let Some(risk) = self.risk.get(&id) else { return false };
+        risk.accepted.is_some() || risk.mitigation.is_some() || self.change.values().any(|change| change.is_for(id))
+    }
+}
