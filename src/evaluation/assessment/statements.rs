@@ -314,7 +314,7 @@ impl Results<'_> {
             Err(_) => Some(vec![name.to_owned()]),
         };
         let Some(ids) = ids.filter(|ids| !ids.is_empty()) else {
-            return Err(format!("risk {name} has no calculated finding; `dsbench dismiss` lists the statements"));
+            return Err(format!("risk {name} has nothing to dismiss; `dsbench dismiss` lists the statements"));
         };
         let mut edits = Vec::new();
         for (id, statement) in ids.iter().zip(self.find(&ids.iter().map(String::as_str).collect_vec())) {

@@ -114,6 +114,8 @@ impl<'a> Writer<'a> {
     fn start(&mut self, tag: Tag, at: usize) {
         self.at = at;
         match tag {
+            // The first paragraph of an item stands beside its number.
+            Tag::Paragraph if self.marker.is_some() && self.inline.is_empty() => {}
             Tag::Paragraph => self.flush(),
             Tag::Heading { level, .. } => {
                 self.gap();
