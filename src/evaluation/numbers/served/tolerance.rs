@@ -185,6 +185,12 @@ fn judged(failure: &FailureView<'_>) -> Option<Tolerance> {
     Some(out)
 }
 
+/// The same limit without any failure, if the peak load alone exceeds it.
+fn overload_at_peak<'a>(w: &'a System<'_>, limit: &Limit) -> Option<&'a Limit> {
+    let is_same = |own: &&Limit| (own.part, own.edge) == (limit.part, limit.edge) && own.is_of_load() && !own.is_chance;
+    healthy(w).deciding().into_iter().find(is_same)
+}
+
 impl Trial<'_> {
     fn mode(&self) -> Option<FailureMode> {
         *self.failure.stated().mode()
@@ -308,6 +314,9 @@ impl Trial<'_> {
                     harm.text += &phrase!(" (the cache {cache} is lost too)");
                 }
                 self.add(Harm { is_hidden, ..harm });
+            } else if let Some(usual) = overload_at_peak(w, limit) {
+                // The stance accepts the errors of this failure, and not those of every peak.
+                self.out.uncovered.get_or_insert_with(|| phrase!("even without a failure, {}", usual.text(w)));
             }
         }
         for (_, field) in result.doubts.iter().filter(|(part, _)| model.is_needed[*part]) {
