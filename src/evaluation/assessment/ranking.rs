@@ -2,6 +2,7 @@
 
 use super::risks::Risk;
 use crate::collect::{CollectVec, OptionalList};
+use crate::evaluation::numbers::checks::live::filled;
 use crate::evaluation::numbers::checks::{Check, Outcome, Standing, is_mended_by, worksheet};
 use crate::evaluation::rules::{Grade, Listed};
 use crate::model::brief::{self, Change, Id, names_finding};
@@ -33,6 +34,11 @@ pub(crate) fn entries<'a>(w: &'a System<'_>, risks: &'a [Risk]) -> Vec<Entry<'a>
     }
     all.order_by_key(|entry| entry.number);
     all
+}
+
+/// The entry of one risk of the author, with those of its findings that are `calculated`.
+pub(crate) fn entry_of<'a>(w: &'a System<'_>, id: Id, calculated: &'a [Risk]) -> Option<Entry<'a>> {
+    entries(w, calculated).into_iter().find(|entry| entry.own.is_some_and(|(own, _)| own == id))
 }
 
 /// The check with the highest use comes first.
@@ -92,6 +98,25 @@ impl<'a> Entry<'a> {
     /// Whether one of its changes sets values, so that its checks can tell whether that is enough.
     pub fn sets_values(&self, w: &System<'_>) -> bool {
         self.changes.iter().filter_map(|id| w.written().change.get(id)).any(|change| change.set.is_some())
+    }
+
+    /// The decision of the author in plain text, a line for each part: "fix: ...", "accepted: ...".
+    pub fn decision_lines(&self, w: &System<'_>) -> Vec<String> {
+        let mut lines = Vec::new();
+        for id in &self.changes {
+            match w.written().change.get(id).and_then(|change| change.after.as_deref()) {
+                Some(action) => lines.push(format!("fix: {}", filled(w, action, false))),
+                None => lines.push(format!("fix: the change {id}")),
+            }
+        }
+        let Some((_, own)) = self.own else { return lines };
+        if let Some(mitigation) = &own.mitigation {
+            lines.push(format!("fix: {}", filled(w, mitigation, false)));
+        }
+        if let Some(reason) = &own.accepted {
+            lines.push(format!("accepted: {}", filled(w, reason, false)));
+        }
+        lines
     }
 
     pub fn needs_decision(&self) -> bool {

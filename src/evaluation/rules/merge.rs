@@ -117,6 +117,11 @@ pub(crate) fn covering_risk(brief: &Brief, rule: &Rule, at: &[FieldRef]) -> Opti
     None
 }
 
+/// The same if the author has decided on that risk. Their decision replaces the suggested fixes.
+pub(crate) fn decided_risk(brief: &Brief, rule: &Rule, at: &[FieldRef]) -> Option<Id> {
+    covering_risk(brief, rule, at).filter(|id| brief.has_decided(*id))
+}
+
 fn waiver_row(finding: &dyn Located, brief: &Brief, today: Option<Date>) -> Option<usize> {
     if brief.waiver.is_empty() {
         return None;

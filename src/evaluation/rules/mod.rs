@@ -69,7 +69,7 @@ pub(crate) use transactions::saga;
 
 pub use grouped::{Answer, Answers, Group, Listed, answers, by_rule, worst};
 pub use keys::{FindingSummaries, FindingSummary, Places, check_first, in_full, keys, moved};
-pub(crate) use merge::{covering_risk, reporting};
+pub(crate) use merge::{covering_risk, decided_risk, reporting};
 pub use out::{Detail, Finding, NotJudged, Out};
 pub use rule::{Rule, Severity, UNPLANNED, UNSTATED, Waivable};
 pub(crate) use run::check_only;

@@ -96,8 +96,8 @@ fn scope_of(finding: &Finding) -> &'static str {
 
 fn finding(f: &Finding, facts: &Assessment, lines: &Lines<'_>) -> Value {
     let risk = rules::covering_risk(facts.brief(), f.rule, &f.at);
-    // The decision of the author replaces the suggestions.
-    let fixes = if risk.is_some_and(|id| facts.brief().has_decided(id)) { Vec::new() } else { facts.fixes(&f.key()) };
+    let is_decided = rules::decided_risk(facts.brief(), f.rule, &f.at).is_some();
+    let fixes = if is_decided { Vec::new() } else { facts.fixes(&f.key()) };
     let fixes = fixes.iter().take(FIXES).map(|fix| compact(json!({ "text": fix.says(), "edits": fix.edits })));
     compact(json!({
         "key": f.key(),

@@ -258,7 +258,12 @@ fn explained(app: &mut App, row: &Row, area: Rect, t: &Theme) -> Vec<Line<'stati
                 return lines;
             }
             let room = usize::from(area.height).saturating_sub(lines.len());
-            if row.about == About::Rule {
+            let decision = app.session.keys_of(row).first().map(|key| app.session.decision_on(key)).unwrap_or_default();
+            if !decision.is_empty() {
+                for line in &decision {
+                    lines.extend(say(&text::visible(line), Role::Good));
+                }
+            } else if row.about == About::Rule {
                 lines.extend(all_fixed(app, row, &found, cells, room, t));
             } else {
                 lines.extend(one_fixed(app, found, cells, room, t));

@@ -5,8 +5,9 @@ use std::cell::RefCell;
 use crate::app::session::Session;
 use crate::collect::CollectVec;
 use crate::evaluation::assessment;
+use crate::evaluation::assessment::ranking::entry_of;
 use crate::evaluation::assessment::rows::{Fix, Found};
-use crate::evaluation::rules::{FindingSummary, UNSTATED};
+use crate::evaluation::rules::{FindingSummary, UNSTATED, decided_risk};
 
 /// Several screens of findings; above this, the cache is cleared.
 const MAX_CACHED: usize = 400;
@@ -43,12 +44,28 @@ impl Session {
         let missing: Vec<&FindingSummary> =
             wanted.iter().map(|(k, _)| *k).filter(|k| cache.found.iter().all(|(known, _)| known != *k)).collect_vec();
         let full = self.facts.in_full(&missing);
-        cache.found.extend(full.iter().map(|f| (FindingSummary::of(f), assessment::found(f, false))));
+        for finding in &full {
+            let mut found = assessment::found(finding, false);
+            if decided_risk(self.facts.brief(), finding.rule, &finding.at).is_some() {
+                found.fix = None;
+            }
+            cache.found.push((FindingSummary::of(finding), found));
+        }
         let full = |(key, waived): &(&FindingSummary, bool)| {
             let found = cache.found.iter().find(|(k, _)| k == *key);
             found.map_or_else(|| assessment::named(key, *waived), |(_, f)| Found { waived: *waived, ..f.clone() })
         };
         wanted.iter().map(full).collect_vec()
+    }
+
+    /// The decision of the author on the risk that stands for a finding; empty without one.
+    pub(crate) fn decision_on(&self, key: &FindingSummary) -> Vec<String> {
+        let Some(id) = decided_risk(self.facts.brief(), key.rule, &key.at) else { return Vec::new() };
+        let system = self.facts.system();
+        let Some(entry) = entry_of(&system, id, &[]) else { return Vec::new() };
+        let mut lines = vec![format!("You have decided on this, as risk {}:", entry.number)];
+        lines.extend(entry.decision_lines(&system));
+        lines
     }
 
     /// The same finding with the first of its fixes that works.

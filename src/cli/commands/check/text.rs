@@ -11,9 +11,8 @@ use crate::app::report::finding::position;
 use crate::cli::output::{WIDTH, clipped};
 use crate::cli::prelude::*;
 use crate::evaluation::assessment::difference::within_budget;
-use crate::evaluation::assessment::ranking::entries;
+use crate::evaluation::assessment::ranking::entry_of;
 use crate::evaluation::assessment::risks::Risk;
-use crate::evaluation::numbers::checks::live::filled;
 use crate::evaluation::numbers::{Amount, Better, Figure, by_distance, changes};
 use crate::evaluation::rules::Severity;
 use crate::evaluation::rules::{Counts, Finding, Fix, Grade, Listed, Touches, UNSTATED, by_rule};
@@ -194,21 +193,17 @@ impl FileText<'_> {
     /// A risk of the author with its findings, and the decision on it in place of a suggested fix.
     fn own_risk(&self, page: &mut Page, risk: &Risk, id: Id) {
         let system = self.brief.facts.system();
-        let all = entries(&system, std::slice::from_ref(risk));
-        let Some((entry, (_, own))) = all.iter().find_map(|entry| Some((entry, entry.own.filter(|own| own.0 == id)?)))
-        else {
-            return;
-        };
+        let Some(entry) = entry_of(&system, id, std::slice::from_ref(risk)) else { return };
         page.say(0, &format!("{} risk {}: {}", risk.lead().grade().word(), risk.number, risk.title(&system)));
         for finding in risk.findings.iter().filter(|finding| !finding.text.is_empty()).take(MAX_PER_RULE) {
             page.say(2, &format!("{}: {}", finding.rule.id, finding.text));
         }
-        let changes = entry.changes.iter().filter_map(|id| system.written().change.get(id)?.after.as_deref());
-        let decisions = changes.chain(own.mitigation.as_deref()).map(|text| ("fix", text));
-        for (label, text) in decisions.chain(own.accepted.as_deref().map(|text| ("accepted", text))) {
-            page.say(2, &format!("{label}: {}", filled(&system, text, false)));
+        for line in entry.decision_lines(&system) {
+            page.say(2, &line);
         }
-        if let Some(fix) = risk.fix.as_ref().filter(|_| entry.needs_decision()) {
+        if entry.needs_decision()
+            && let Some(fix) = &risk.fix
+        {
             page.say(2, &format!("fix: {}", fix.says()));
         }
         page.gap();

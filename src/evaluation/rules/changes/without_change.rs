@@ -5,7 +5,7 @@ use foldhash::HashSet;
 use crate::evaluation::numbers::checks::{Standing, with_changes};
 use crate::evaluation::rules::BROKEN_CHECK;
 use crate::evaluation::rules::keys::key_text;
-use crate::evaluation::rules::merge::{Located, merged_into};
+use crate::evaluation::rules::merge::{Located, decided_risk, merged_into};
 use crate::evaluation::rules::prelude::*;
 use crate::text::some_of;
 
@@ -44,7 +44,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
 
 fn is_decided(w: &System<'_>, finding: &dyn Located) -> bool {
     let (brief, key) = (w.written(), key_text(finding.rule(), finding.at()));
-    covering_risk(brief, finding.rule(), finding.at()).is_some_and(|risk| brief.has_decided(risk))
+    decided_risk(brief, finding.rule(), finding.at()).is_some()
         || brief.dismissal.iter().any(|dismissal| names_finding(dismissal.id(), &key))
 }
 
