@@ -43,7 +43,8 @@ pub(crate) fn report<'a>(
     offers: &'a [Offer],
     all: &'a [Dismissed],
 ) -> DismissReport<'a> {
-    let statement = |own: &'a Offer| Statement { id: &own.id, group: own.heading.to_lowercase(), text: &own.text };
+    let statement =
+        |own: &'a Offer| Statement { id: &own.id, group: own.section.heading().to_lowercase(), text: &own.text };
     DismissReport {
         schema: "dsbench/dismiss/1",
         file,

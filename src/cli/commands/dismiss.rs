@@ -46,8 +46,8 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     if args.json {
         out.json(&report::dismissals::report(&loaded.name, &edits, &offers, &facts.dismissals().0))?;
     } else if edits.is_empty() {
-        for group in offers.chunk_by(|a, b| a.heading == b.heading) {
-            out.heading(group[0].heading)?;
+        for group in offers.chunk_by(|a, b| a.section == b.section) {
+            out.heading(group[0].section.heading())?;
             for offer in group {
                 entry(out, &offer.id, &clip(&offer.text, LONGEST))?;
             }

@@ -78,10 +78,38 @@ impl Statement {
     }
 }
 
+/// A group in the list of what can be dismissed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Section {
+    Risks,
+    Limits,
+    Failures,
+    Goals,
+    Design,
+    Questions,
+    Tests,
+    Pictures,
+}
+
+impl Section {
+    pub fn heading(self) -> &'static str {
+        match self {
+            Self::Risks => "Risks",
+            Self::Limits => "Limits",
+            Self::Failures => "Failures",
+            Self::Goals => "Goals",
+            Self::Design => "Design",
+            Self::Questions => "Questions",
+            Self::Tests => "Tests",
+            Self::Pictures => "Pictures",
+        }
+    }
+}
+
 /// A line in the list of what can be dismissed.
 #[derive(Debug, Clone)]
 pub(crate) struct Offer {
-    pub heading: &'static str,
+    pub section: Section,
     pub id: String,
     pub text: Phrase,
 }
@@ -124,38 +152,41 @@ pub(crate) fn has_references(brief: &Brief) -> bool {
 }
 
 impl Results<'_> {
-    /// The statements that do not record their inputs, dismissed or not, each below its heading.
-    fn in_words(self, failures: &[Row]) -> Vec<(&'static str, Statement)> {
+    /// The statements that do not record their inputs, dismissed or not, each with its section.
+    fn in_words(self, failures: &[Row]) -> Vec<(Section, Statement)> {
         let w = self.w;
         let mut all = Vec::new();
-        let mut add = |heading, id, text| all.push((heading, Statement::of_words(id, text)));
+        let mut add = |section, id, text| all.push((section, Statement::of_words(id, text)));
         for promise in self.promises.all() {
             let is_of_findings = promise.state == State::Broken && !promise.findings.is_empty();
             if promise.kind != PromiseKind::Check && !is_of_findings {
-                add("Goals", promise.id.clone(), promise.statement());
+                add(Section::Goals, promise.id.clone(), promise.statement());
             }
         }
         for (at, text) in all_stances(w) {
-            add("Design", stance_id(&at), text);
+            add(Section::Design, stance_id(&at), text);
         }
         for (id, text) in request_paths::request_paths(w).into_iter().chain(request_times::all_times(w)) {
-            add("Design", id, text);
+            add(Section::Design, id, text);
         }
         for store in stores::all_stores(w).iter().filter(|store| store.is_described) {
-            add("Design", store.id(), store.statement());
+            add(Section::Design, store.id(), store.statement());
         }
         for call in calls::calls(w).iter().filter(|call| !call.factors.is_empty()) {
-            add("Design", call.amplification_id(), Phrase::from(&call.amplification));
+            add(Section::Design, call.amplification_id(), Phrase::from(&call.amplification));
         }
         for question in all_questions(w, self.open, self.risks) {
-            add("Questions", question.id, question.text);
+            add(Section::Questions, question.id, question.text);
         }
         for test in test_plan::all_tests(w, &entries(w, self.risks), failures).iter().filter(|test| !test.is_stated) {
-            add("Tests", test.id(), test.statement());
+            add(Section::Tests, test.id(), test.statement());
         }
         for picture in Picture::ALL.into_iter().filter(|picture| picture.exists(w)) {
             let (id, text, _) = picture.record();
-            all.push(("Pictures", Statement { id: id.to_owned(), text: text.into(), inputs: picture.inputs(w) }));
+            all.push((
+                Section::Pictures,
+                Statement { id: id.to_owned(), text: text.into(), inputs: picture.inputs(w) },
+            ));
         }
         all
     }
@@ -203,23 +234,29 @@ impl Results<'_> {
             for id in self.ids_of(risk) {
                 let Some(finding) = risk.findings.iter().find(|own| names_finding(&id, &own.key())) else { continue };
                 let text = phrase!("risk {}: {}", risk.number, finding.rule.headline_for(&finding.at, w));
-                all.push(Offer { heading: "Risks", id, text });
+                all.push(Offer { section: Section::Risks, id, text });
             }
         }
         let limits = AllLimits::new(w, limits(w, self.figures, None));
         for row in limits.main.iter().chain(&limits.unconfirmed).flat_map(|limit| &limit.row) {
-            all.push(Offer { heading: "Limits", id: row.id(), text: row.comparison() });
+            all.push(Offer { section: Section::Limits, id: row.id(), text: row.comparison() });
         }
         let failures = failures::main_rows(w);
         for row in failures.iter().filter(|row| row.is_notable) {
             let text = phrase!("if {}: {}", row.condition(), row.effect.users);
-            all.push(Offer { heading: "Failures", id: row.ids[0].clone(), text });
+            all.push(Offer { section: Section::Failures, id: row.ids[0].clone(), text });
         }
         let asked = open_questions(w, self.open, self.risks);
-        for (heading, Statement { id, text, inputs }) in self.in_words(&failures) {
-            let is_printed = heading != "Questions" || asked.iter().any(|question| question.id == id);
+        let entries = entries(w, self.risks);
+        let tests = test_plan::suggested(w, &entries, &failures, test_plan::general_tests(w, &entries));
+        for (section, Statement { id, text, inputs }) in self.in_words(&failures) {
+            let is_printed = match section {
+                Section::Questions => asked.iter().any(|question| question.id == id),
+                Section::Tests => tests.iter().any(|test| test.id() == id),
+                _ => true,
+            };
             if is_printed && !w.dismisses(&id, || inputs.clone()) {
-                all.push(Offer { heading, id, text });
+                all.push(Offer { section, id, text });
             }
         }
         all

@@ -7,15 +7,12 @@ use crate::documents::decision::of_phase;
 use crate::documents::decision::typeset::authored;
 use crate::documents::export::escape::{code, markdown};
 use crate::evaluation::assessment::ranking::Entry;
-use crate::evaluation::assessment::tables::test_plan::{Test, burn_alert, suggested};
+use crate::evaluation::assessment::tables::test_plan::{Test, burn_alert, general_tests, suggested};
 use crate::model::brief::{AlertSeverity, Id, Rollback};
 use crate::model::system::facts::PhaseView;
 use crate::order::Order;
 use crate::text::number::{percent, show_number};
 use crate::text::{Phrase, agree, capital, join, phrase};
-
-/// The most tests that reproduce no risk, in a design without risks.
-const GENERAL_TESTS: usize = 3;
 
 fn words(text: Option<&str>) -> String {
     text.map(markdown).unwrap_or_default()
@@ -120,14 +117,8 @@ pub(super) fn rollback(p: &Page<'_>, back: &Rollback) -> String {
     parts.into_iter().flatten().collect_vec().join(", ")
 }
 
-/// An author who has ranked the risks has also said what is worth a test.
 fn planned(p: &Page<'_>) -> Vec<Test> {
-    let general = match () {
-        () if p.is_unabridged => usize::MAX,
-        () if p.system().written().ranks_risks() => 0,
-        () if p.design.risks().is_empty() => GENERAL_TESTS,
-        () => 1,
-    };
+    let general = if p.is_unabridged { usize::MAX } else { general_tests(p.system(), p.entries()) };
     suggested(p.system(), p.entries(), p.design.failures(), general)
 }
 

@@ -16,6 +16,8 @@ use crate::text::number::{per_s, percent, whole_percent};
 use crate::text::{Authored, slug};
 
 const MOST: usize = 6;
+/// The most tests that reproduce no risk, in a design without risks.
+const GENERAL: usize = 3;
 /// The share of a limit at which an alert is suggested.
 const NEARLY: f64 = 0.8;
 /// The first alert of the Google SRE workbook fires when an hour has used this share of the error budget.
@@ -49,6 +51,18 @@ impl Test {
 
     pub fn statement(&self) -> Phrase {
         phrase!("{}; it passes if {}", self.action, self.passes_if)
+    }
+}
+
+/// The number of tests that reproduce no risk, among those that a document prints by default.
+pub(crate) fn general_tests(w: &System<'_>, entries: &[Entry<'_>]) -> usize {
+    if w.written().ranks_risks() {
+        // An author who has ranked the risks has also said what is worth a test.
+        0
+    } else if entries.iter().any(|entry| entry.calculated.is_some()) {
+        1
+    } else {
+        GENERAL
     }
 }
 
