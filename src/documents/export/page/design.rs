@@ -44,7 +44,12 @@ pub(in crate::documents::export) fn stores(p: &Page<'_>, wanted: impl Fn(&Store)
             || !p.system().stated().workload().is_empty()
             || p.places("replication")
     };
-    let all = stores::stores(p.system()).into_iter().filter(|store| is_known(store) && wanted(store)).collect_vec();
+    let mut all = stores::stores(p.system());
+    all.retain(|store| is_known(store) && wanted(store));
+    if p.system().written().ranks_risks() && !p.is_unabridged && !p.places("replication") {
+        let has_risk = |store: &Store| p.design.risks().iter().any(|risk| risk.concerns(&store.at, |_| true));
+        all.retain(|store| !store.is_routine || has_risk(store));
+    }
     let (shown, omitted) = worst(p, all, STORES, |store| store.at);
     let (mut rows, mut missing) = (Vec::new(), Missing::new("store"));
     for store in &shown {

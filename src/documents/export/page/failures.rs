@@ -21,11 +21,7 @@ pub(in crate::documents::export) fn notable(p: &Page<'_>) -> String {
     }
     let has_peak = p.design.failures().iter().any(|row| row.causes.is_empty());
     let is_low = !list.is_empty() && !has_peak && p.system().has_dismissals() && is_overloaded(p.system());
-    paragraphs([
-        if list.is_empty() { String::new() } else { super::risks::reminder(p) },
-        list,
-        if is_low { "These rows are calculated at a low load.".to_owned() } else { String::new() },
-    ])
+    paragraphs([list, if is_low { "These rows are calculated at a low load.".to_owned() } else { String::new() }])
 }
 
 fn has_risk(p: &Page<'_>, row: &Row) -> bool {

@@ -66,20 +66,6 @@ pub(in crate::documents::export) fn further(p: &Page<'_>) -> String {
     list(p, in_status(p).end..end(p))
 }
 
-/// For a section on risks that has none of the list, because they all open the document.
-pub(super) fn reminder(p: &Page<'_>) -> String {
-    let listed = in_status(p);
-    if listed.is_empty() || listed.len() < p.entries().len() || p.places("outages") {
-        return String::new();
-    }
-    let risks = match listed.len() {
-        1 => "risk 1".to_owned(),
-        2 => "risks 1 and 2".to_owned(),
-        last => format!("risks 1 to {last}"),
-    };
-    format!("Beside {risks} above, these failures matter:")
-}
-
 pub(super) fn register(p: &Page<'_>) -> String {
     list(p, in_register(p))
 }

@@ -19,6 +19,8 @@ pub(crate) struct Store {
     /// Whether the brief or its product says how it is replicated.
     pub is_described: bool,
     pub is_sharded: bool,
+    /// Whether its row would only repeat that its provider hides the loss of a machine.
+    pub is_routine: bool,
 }
 
 impl Store {
@@ -63,6 +65,7 @@ pub(crate) fn all_stores(w: &System<'_>) -> Vec<Store> {
         backup: Phrase::new(),
         is_described: false,
         is_sharded: false,
+        is_routine: false,
     });
     w.datasets().map(|d| store(&d)).chain(caches).collect_vec()
 }
@@ -82,7 +85,20 @@ fn store(d: &DatasetView<'_>) -> Store {
         backup: backup(d).unwrap_or_default(),
         is_described,
         is_sharded: shards(d).is_some(),
+        is_routine: is_routine(d),
     }
+}
+
+fn is_routine(d: &DatasetView<'_>) -> bool {
+    let (stated, replication) = (d.stated(), d.replication());
+    let has_own_values = stated.size().is_some()
+        || stated.retention().is_some()
+        || stated.backup().is_some()
+        || replication.n().stated()
+        || replication.spans_regions()
+        || !d.settings().is_empty()
+        || shards(d).is_some();
+    d.is_opaque() && !d.is_cache() && !has_own_values && Outcome::of(d, &Event::Machines(1)).writes == Writes::Continue
 }
 
 fn as_cache(cache: &CacheView<'_>) -> Phrase {
