@@ -21,6 +21,7 @@ pub(crate) mod risks;
 pub mod rows;
 pub(crate) mod statements;
 pub(crate) mod tables;
+pub(crate) mod verdict;
 
 use std::fmt::Write;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};

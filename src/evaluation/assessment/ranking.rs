@@ -1,10 +1,13 @@
 //! The one numbered list of risks: those of the author and the calculated ones, each with its decision.
 
 use super::risks::Risk;
+use super::tables::limits::Limit;
 use crate::collect::{CollectVec, OptionalList};
 use crate::evaluation::numbers::checks::live::filled;
 use crate::evaluation::numbers::checks::{Check, Outcome, Standing, is_mended_by, worksheet};
-use crate::evaluation::rules::{Grade, Listed};
+use crate::evaluation::promises::Promise;
+use crate::evaluation::rules::dismissed::reports;
+use crate::evaluation::rules::{Grade, Listed, Topic};
 use crate::model::brief::{self, Change, Id, names_finding};
 use crate::model::system::System;
 use crate::order::Order;
@@ -74,6 +77,24 @@ impl<'a> Entry<'a> {
             (_, Some(set)) => self.checks.iter().any(|check| is_mended_by(w, check, set)),
             (_, None) => false,
         }
+    }
+
+    /// Whether it is the risk of exceeding a limit.
+    pub fn is_about(&self, limit: &Limit) -> bool {
+        let Some(row) = &limit.row else { return self.checks.iter().any(|check| check.at == limit.at) };
+        let Some(risk) = self.calculated else { return false };
+        risk.findings.iter().any(|own| reports(own, row))
+            || limit.is_exceeded() && risk.concerns(&limit.at, |own| own.rule.topic == Topic::OwnLimit)
+    }
+
+    /// Whether the author measures it with a check in place of this built-in limit, perhaps in other scenarios.
+    pub fn replaces(&self, limit: &Limit) -> bool {
+        limit.row.is_some() && self.own.is_some() && !self.checks.is_empty() && self.is_about(limit)
+    }
+
+    pub fn breaks(&self, promise: &Promise) -> bool {
+        let Some(risk) = self.calculated else { return false };
+        risk.findings.iter().any(|own| promise.findings.iter().any(|key| key.id() == (own.rule.id, &own.at[..])))
     }
 
     /// Whether its checks hold in every scenario, and it stands for nothing else.

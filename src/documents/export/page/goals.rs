@@ -8,7 +8,7 @@ use crate::documents::export::escape::code;
 use crate::evaluation::assessment::ranking::Entry;
 use crate::evaluation::assessment::risks::Risk;
 use crate::evaluation::assessment::tables::goals::{Goal, goals};
-use crate::evaluation::assessment::tables::own_goals::{OwnGoal, Verdict, is_resolved, own_goals};
+use crate::evaluation::assessment::tables::own_goals::{Outlook, OwnGoal, Verdict, is_resolved, outlook, own_goals};
 use crate::evaluation::assessment::tables::partitions::stances;
 use crate::evaluation::promises::{Promise, State};
 use crate::evaluation::rules::PromiseKind as Kind;
@@ -89,21 +89,19 @@ fn own_row(p: &Page<'_>, goal: &OwnGoal<'_>, calculated: &[Goal<'_>]) -> [String
     let priority = stated.priority.filter(|own| *own != GoalPriority::Must).map(|own| own.word().to_owned());
     let aim = [stated.measure.as_deref(), stated.target.as_deref()];
     let aim = aim.into_iter().flatten().map(authored).collect_vec().join(": ");
-    let has_check =
-        |entry: &&Entry<'_>| entry.checks.iter().any(|own| goal.checks.iter().any(|check| check.at == own.at));
-    let is_behind = |entry: &&Entry<'_>| goal.promises.iter().any(|promise| breaks(entry, promise));
-    let others = p.entries().iter().filter(|entry| !entry.is_settled() && (has_check(entry) || is_behind(entry)));
-    let risks = goal.risk.into_iter().chain(others).collect_vec();
+    let risks = goal.threats(p.entries());
     let verdict = goal.verdict();
-    let replaced = goal.promises.first().filter(|_| goal.checks.is_empty() && goal.risk.is_none());
-    if let Some(same) = replaced.and_then(|promise| calculated.iter().find(|own| own.promise.id == promise.id))
+    if goal.checks.is_empty()
+        && goal.risk.is_none()
+        && let Some(promise) = goal.promises.first()
+        && let Some(same) = calculated.iter().find(|own| own.promise.id == promise.id)
         && verdict == Verdict::Is(same.state())
     {
         return [text + &in_brackets(priority), aim, result(p, same), changed(p, same.promise)];
     }
     let is_threatened = matches!(verdict, Verdict::AtRisk | Verdict::Is(State::Broken));
     let accepted = if risks.iter().all(|entry| entry.is_accepted()) { ", accepted" } else { "" };
-    let named = numbered(risks.iter().map(|entry| entry.number)).filter(|_| is_threatened);
+    let named = if is_threatened { numbered(risks.iter().map(|entry| entry.number)) } else { None };
     // A figure that holds would not explain why the goal is threatened.
     let is_unchecked = verdict == Verdict::Is(State::NotChecked);
     let figure = if is_threatened && !goal.has_miss() || is_unchecked { Phrase::new() } else { goal.figure(w) };
@@ -130,24 +128,15 @@ fn in_words(p: &Page<'_>, verdict: Verdict, figure: &Phrase) -> String {
     if figure.is_empty() { state } else { format!("{state}: {}", p.text(figure)) }
 }
 
-fn breaks(entry: &Entry<'_>, promise: &Promise) -> bool {
-    let mut findings = entry.calculated.iter().flat_map(|risk| &risk.findings);
-    findings.any(|own| promise.findings.iter().any(|key| key.id() == (own.rule.id, &own.at[..])))
-}
-
 /// The effect of the changes on a goal, where no calculation shows it.
 fn addressed(p: &Page<'_>, risks: &[&Entry<'_>], verdict: Verdict) -> String {
-    let w = p.system();
-    let is_planned = |entry: &&Entry<'_>| entry.is_addressed() && (is_resolved(w, entry) || !entry.sets_values(w));
-    if w.written().change.is_empty() || risks.iter().all(|entry| entry.is_accepted() && !entry.is_addressed()) {
-        String::new()
-    } else if risks.iter().all(is_planned) {
-        PLANNED.to_owned()
-    } else if verdict == Verdict::AtRisk {
-        "**Still at risk**".to_owned()
-    } else {
-        "**Still broken**".to_owned()
-    }
+    let words = match outlook(p.system(), risks) {
+        Outlook::Unchanged => "",
+        Outlook::Planned => PLANNED,
+        Outlook::Remains if verdict == Verdict::AtRisk => "**Still at risk**",
+        Outlook::Remains => "**Still broken**",
+    };
+    words.to_owned()
 }
 
 /// The cell "With the changes" of a calculated goal.
@@ -158,7 +147,7 @@ fn changed(p: &Page<'_>, promise: &Promise) -> String {
         Some((_, State::Open | State::NotChecked)) if promise.state == State::Broken => PLANNED.to_owned(),
         Some((_, state)) if *state != promise.state => in_words(p, Verdict::Is(*state), &Phrase::new()),
         _ if promise.state == State::Broken => {
-            let risks = p.entries().iter().filter(|entry| breaks(entry, promise)).collect_vec();
+            let risks = p.entries().iter().filter(|entry| entry.breaks(promise)).collect_vec();
             if risks.iter().any(|entry| entry.is_addressed()) {
                 addressed(p, &risks, Verdict::Is(State::Broken))
             } else {

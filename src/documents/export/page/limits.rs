@@ -10,8 +10,7 @@ use crate::evaluation::assessment::tables::limits::{Cell, Limit, Variant};
 use crate::evaluation::numbers::checks::percent;
 use crate::evaluation::numbers::sizing::Row;
 use crate::evaluation::promises::State;
-use crate::evaluation::rules::dismissed::reports;
-use crate::evaluation::rules::{PromiseKind, Topic};
+use crate::evaluation::rules::PromiseKind;
 use crate::model::brief::reader::did_you_mean;
 use crate::order::Order;
 use crate::text::{Phrase, agree, capital, phrase};
@@ -34,7 +33,7 @@ struct Column {
 static COLUMNS: [Column; 7] = [
     Column { name: "limit", heading: "Limit", cell: |p, limit| p.cell(&limit.name) },
     Column { name: "needs", heading: "Needs", cell: need },
-    Column { name: "has", heading: "Has", cell: |p, limit| p.cell(limit.side(1)) },
+    Column { name: "has", heading: "Has", cell: |p, limit| p.cell(limit.supply()) },
     Column { name: "worst", heading: "Use", cell: usage },
     Column { name: "reached", heading: "Reached at", cell: |_, limit| markdown(&limit.threshold) },
     Column { name: "changes", heading: "With the changes", cell: with_changes },
@@ -79,17 +78,15 @@ fn columns_named(names: &str) -> Result<Vec<&'static Column>, String> {
 fn with_columns(p: &Page<'_>, columns: &[&Column]) -> String {
     let (all, sheet) = (p.limits(), p.sheet());
     let has_own_capacity = p.places("overload");
-    let mut rows = match () {
-        () if has_own_capacity => sheet.rows.iter().collect_vec(),
-        () if p.is_unabridged => all.every(),
-        () => all.main.iter().collect_vec(),
+    let mut rows = if has_own_capacity {
+        sheet.rows.iter().collect_vec()
+    } else if p.is_unabridged {
+        all.every()
+    } else {
+        all.main.iter().collect_vec()
     };
     if !p.is_unabridged {
-        // A risk of the author has chosen its own measure, perhaps in scenarios that a built-in limit does not take.
-        let is_measured = |entry: &&Entry<'_>| entry.own.is_some() && !entry.checks.is_empty();
-        rows.retain(|limit| {
-            limit.row.is_none() || !p.entries().iter().filter(is_measured).any(|entry| is_behind(entry, limit))
-        });
+        rows.retain(|limit| !p.entries().iter().any(|entry| entry.replaces(limit)));
     }
     let listed = rows.len();
     if !p.is_unabridged {
@@ -120,20 +117,12 @@ fn table(p: &Page<'_>, rows: &[&Limit], columns: &[&Column]) -> String {
     table.compact()
 }
 
-fn is_behind(entry: &Entry<'_>, limit: &Limit) -> bool {
-    let Some(row) = &limit.row else { return entry.checks.iter().any(|check| check.at == limit.at) };
-    let Some(risk) = entry.calculated else { return false };
-    risk.findings.iter().any(|own| reports(own, row))
-        || limit.is_exceeded() && risk.concerns(&limit.at, |own| own.rule.topic == Topic::OwnLimit)
-}
-
 fn risks_of(p: &Page<'_>, limit: &Limit) -> Option<String> {
-    p.entries_named(|entry| is_behind(entry, limit))
+    p.entries_named(|entry| entry.is_about(limit))
 }
 
 fn need(p: &Page<'_>, limit: &Limit) -> String {
-    let need =
-        if limit.is_lower_bound() { p.cell(phrase!("at least {}", limit.side(0))) } else { p.cell(limit.side(0)) };
+    let need = if limit.is_lower_bound() { p.cell(phrase!("at least {}", limit.need())) } else { p.cell(limit.need()) };
     // Without a supply, no other cell shows a hazard.
     if limit.usage.is_none() && limit.row.as_ref().is_some_and(Row::is_problem) {
         return format!("**{need}**{}", in_brackets(risks_of(p, limit)));
@@ -168,15 +157,17 @@ fn with_changes(p: &Page<'_>, limit: &Limit) -> String {
         return String::new();
     };
     let cell = &limit.in_variants[place];
-    if !cell.text.is_empty() && *cell.text != *limit.usage_in_words() {
+    if cell.is_moved {
         return in_variant(cell);
     }
     // Beside limits that the changes mend, an empty cell would read as mended too.
-    let is_open = |entry: &Entry<'_>| is_behind(entry, limit) && entry.is_addressed() && !entry.sets_values(p.system());
-    match () {
-        () if !limit.is_exceeded() => String::new(),
-        () if cell.text.is_empty() || p.entries().iter().any(is_open) => "Not calculated".to_owned(),
-        () => "**The same**".to_owned(),
+    let is_open = |entry: &Entry<'_>| entry.is_about(limit) && entry.is_addressed() && !entry.sets_values(p.system());
+    if !limit.is_exceeded() {
+        String::new()
+    } else if cell.text.is_empty() || p.entries().iter().any(is_open) {
+        "Not calculated".to_owned()
+    } else {
+        "**The same**".to_owned()
     }
 }
 
@@ -187,7 +178,7 @@ pub(super) fn in_variant(cell: &Cell) -> String {
 
 fn what_holds(p: &Page<'_>, rows: &[&Limit]) -> String {
     let mut sentences = Vec::new();
-    let has_risk = |limit: &Limit| p.entries().iter().any(|entry| !entry.is_settled() && is_behind(entry, limit));
+    let has_risk = |limit: &Limit| p.entries().iter().any(|entry| !entry.is_settled() && entry.is_about(limit));
     let holds = |limit: &&Limit| limit.holds() && limit.remark.is_empty() && limit.usage.is_some() && !has_risk(limit);
     let (above, others) =
         (rows.iter().copied().filter(holds).collect_vec(), p.limits().minor.iter().filter(holds).collect_vec());
@@ -196,9 +187,9 @@ fn what_holds(p: &Page<'_>, rows: &[&Limit]) -> String {
             "{} in every calculated scenario.",
             agree(rows.len(), "This limit holds", "All these limits hold")
         ));
-        sentences.extend(
-            (!others.is_empty()).then(|| format!("So {} {}.", agree(others.len(), "does", "do"), with_use(p, &others))),
-        );
+        if !others.is_empty() {
+            sentences.push(format!("So {} {}.", agree(others.len(), "does", "do"), with_use(p, &others)));
+        }
     } else if above.len() + others.len() > 0 {
         sentences.push(format!(
             "Within the limit in every calculated scenario: {}.",
@@ -206,8 +197,9 @@ fn what_holds(p: &Page<'_>, rows: &[&Limit]) -> String {
         ));
     }
     // Without a risk or a recommendation, the verdict has this sentence.
-    if !p.design.risks().is_empty() || p.system().head().stated().recommendation().is_some() {
-        sentences.extend((!sentences.is_empty()).then(|| super::verdict::first_to_run_out(p)));
+    let is_in_verdict = p.design.risks().is_empty() && p.system().head().stated().recommendation().is_none();
+    if !is_in_verdict && !sentences.is_empty() {
+        sentences.push(super::verdict::first_to_run_out(p));
     }
     let promises = p.design.promises().all().iter();
     let kept = promises.filter(|own| own.state == State::Kept && own.kind == PromiseKind::Once);

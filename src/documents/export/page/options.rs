@@ -23,8 +23,10 @@ pub(super) fn of_limits(p: &Page<'_>) -> String {
     let mut table = Table::new(&["Limit", "As stated"]);
     table.head.extend(options.iter().map(|(_, variant)| markdown(&variant.heading())));
     for row in sheet.rows.iter().take(ROWS) {
-        let stated = Cell { text: row.usage_in_words().into(), is_exceeded: row.is_exceeded() };
-        if options.iter().any(|(place, _)| row.in_variants[*place].text != stated.text) {
+        let stated = Cell { text: row.usage_in_words().into(), is_exceeded: row.is_exceeded(), is_moved: false };
+        // An option can also remove the part that a limit is about.
+        let differs = |cell: &Cell| cell.is_moved || cell.text.is_empty();
+        if options.iter().any(|(place, _)| differs(&row.in_variants[*place])) {
             let cells = options.iter().map(|(place, _)| in_variant(&row.in_variants[*place]));
             table.row([p.cell(&row.name), in_variant(&stated)].into_iter().chain(cells).collect_vec());
         }

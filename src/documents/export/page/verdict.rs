@@ -10,8 +10,8 @@ use crate::evaluation::assessment::ranking::Entry;
 use crate::evaluation::assessment::tables::capacity::first_limit;
 use crate::evaluation::assessment::tables::limits::Limit;
 use crate::evaluation::assessment::tables::own_goals::is_resolved;
-use crate::evaluation::promises::State;
-use crate::evaluation::rules::{Grade, Listed, PromiseKind};
+use crate::evaluation::assessment::verdict::{Readiness, readiness, tightest};
+use crate::evaluation::rules::{Grade, Listed};
 use crate::text::{agree, join, phrase};
 
 pub(super) fn verdict(p: &Page<'_>) -> String {
@@ -29,41 +29,27 @@ pub(in crate::documents::export) fn recommendation(p: &Page<'_>) -> String {
 }
 
 fn calculated(p: &Page<'_>) -> String {
-    let (brief, entries) = (p.system().written(), p.entries());
-    let open = entries.iter().filter(|entry| entry.needs_decision()).collect_vec();
-    let need = format!("{} {} a decision.", count(open.len() as u64), agree(open.len(), "risk needs", "risks need"));
-    if open.iter().any(|entry| entry.is_error()) {
-        return format!("**Not ready: {need}**");
-    } else if !open.is_empty() {
-        return format!("**{}**", capital(&need));
-    } else if entries.iter().any(|entry| entry.calculated.is_some() || entry.is_error()) {
-        return "**Each risk has a decision.**".to_owned();
-    }
-    let has_parts =
-        !(brief.service.is_empty() && brief.dataset.is_empty() && brief.flow.is_empty() && brief.lock.is_empty());
-    if !has_parts && brief.check.is_empty() && entries.is_empty() {
-        return format!("**No system is described yet.** {} asks for it.", code(&format!("dsbench ask {}", p.source)));
-    }
     let accepted = p.design.report.waived.iter().filter(|(finding, _)| finding.grade().is_proven()).count();
-    let further = if entries.is_empty() { "" } else { "further " };
-    match accepted {
-        0 if is_sound(p) => format!("**Ready for approval: no {further}risk was found in the stated values.**"),
-        0 => format!("**No {further}risk was found in the stated values.**"),
-        n => format!("**No risk needs a decision; {} {} accepted.**", count(n as u64), agree(n, "is", "are")),
+    let further = if p.entries().is_empty() { "" } else { "further " };
+    match readiness(p.system().written(), p.entries(), p.limits(), p.design.promises()) {
+        Readiness::Undecided { risks, has_error } => {
+            let need = format!("{} {} a decision.", count(risks as u64), agree(risks, "risk needs", "risks need"));
+            if has_error { format!("**Not ready: {need}**") } else { format!("**{}**", capital(&need)) }
+        }
+        Readiness::Decided => "**Each risk has a decision.**".to_owned(),
+        Readiness::NotDescribed => {
+            format!("**No system is described yet.** {} asks for it.", code(&format!("dsbench ask {}", p.source)))
+        }
+        Readiness::Sound | Readiness::NoRiskFound if accepted > 0 => {
+            format!(
+                "**No risk needs a decision; {} {} accepted.**",
+                count(accepted as u64),
+                agree(accepted, "is", "are")
+            )
+        }
+        Readiness::Sound => format!("**Ready for approval: no {further}risk was found in the stated values.**"),
+        Readiness::NoRiskFound => format!("**No {further}risk was found in the stated values.**"),
     }
-}
-
-/// Silence approves nothing: some limit has to hold, the peak load has to be calculated, and no goal may be broken.
-fn is_sound(p: &Page<'_>) -> bool {
-    let limits = p.limits();
-    let has_checks = limits.main.iter().any(|limit| limit.row.is_none());
-    let mut is_sound = limits.every().iter().any(|limit| limit.holds())
-        && limits.main.iter().all(|limit| !limit.is_exceeded() && !limit.is_open);
-    for promise in p.design.promises().all() {
-        let is_unknown_load = promise.kind == PromiseKind::Load && promise.state != State::Kept && !has_checks;
-        is_sound &= promise.state != State::Broken && !is_unknown_load;
-    }
-    is_sound
 }
 
 /// A recommendation can be older than the results below it.
@@ -85,19 +71,21 @@ fn not_enough(p: &Page<'_>) -> String {
 
 /// Beside a calculated risk, a limit that holds decides nothing.
 fn deciding_limit(p: &Page<'_>) -> String {
-    let is_known = |limit: &&Limit| limit.usage.is_some() && !limit.is_open && (limit.is_exceeded() || limit.holds());
-    let tightest = p.limits().main.iter().find(is_known);
+    let tightest = tightest(p.limits());
     let is_exceeded = tightest.is_some_and(Limit::is_exceeded);
     if !is_exceeded && !p.design.risks().is_empty() {
         return String::new();
     }
     let first = first_to_run_out(p);
-    let Some(limit) = tightest.filter(|_| first.is_empty()) else { return first };
+    if !first.is_empty() {
+        return first;
+    }
+    let Some(limit) = tightest else { return String::new() };
     let (name, has) = match &limit.row {
         Some(row) => (p.text(&limit.name), p.text(row.measure.show(row.has.unwrap_or_default()))),
-        None => (format!("\"{}\"", p.text(&limit.name)), p.text(limit.side(1))),
+        None => (format!("\"{}\"", p.text(&limit.name)), p.text(limit.supply())),
     };
-    let need = p.text(phrase!("{} {}", limit.side(0), limit.scenario));
+    let need = p.text(phrase!("{} {}", limit.need(), limit.scenario));
     format!(
         "The {} limit is {name}: {}, against {has}.",
         if is_exceeded { "deciding" } else { "tightest" },
@@ -108,7 +96,10 @@ fn deciding_limit(p: &Page<'_>) -> String {
 /// The limit that a growing load reaches first; empty if one is exceeded already, or beside checks, which it does not count.
 pub(super) fn first_to_run_out(p: &Page<'_>) -> String {
     let has_room = p.limits().main.iter().all(|limit| limit.row.is_some() && !limit.is_exceeded());
-    first_limit(p.system()).filter(|_| has_room).map(|first| p.sentence(first)).unwrap_or_default()
+    match first_limit(p.system()) {
+        Some(first) if has_room => p.sentence(first),
+        _ => String::new(),
+    }
 }
 
 /// The goals and questions that could still change a verdict without a risk.

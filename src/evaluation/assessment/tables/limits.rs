@@ -53,6 +53,8 @@ pub(crate) struct Limit {
 pub(crate) struct Cell {
     pub text: Phrase,
     pub is_exceeded: bool,
+    /// Whether it differs from the brief as stated, in the printed digits.
+    pub is_moved: bool,
 }
 
 /// The brief with all its changes, or with one option.
@@ -115,9 +117,17 @@ impl Limit {
         if self.is_open || self.row.as_ref().is_some_and(|row| row.is_risk) { usage.max(1.0) } else { usage }
     }
 
-    /// Its need or its limit. Those of a check are in the units of its author.
-    pub fn side(&self, side: usize) -> Phrase {
-        if self.row.is_some() { self.shown[side].as_str().into() } else { Phrase::of(Authored(&self.shown[side])) }
+    pub fn need(&self) -> Phrase {
+        self.quantity(&self.shown[0])
+    }
+
+    pub fn supply(&self) -> Phrase {
+        self.quantity(&self.shown[1])
+    }
+
+    /// That of a check is in the units of its author.
+    fn quantity(&self, shown: &str) -> Phrase {
+        if self.row.is_some() { shown.into() } else { Phrase::of(Authored(shown)) }
     }
 
     /// Whether a value that is not stated can raise its need.
@@ -295,19 +305,26 @@ fn not_required(misses: &[impl std::fmt::Display]) -> Phrase {
 }
 
 fn cell(before: &Check, after: &Check) -> Cell {
+    let was_open = matches!(before.standing, Standing::Open(_));
     let worst = match (&after.standing, &after.worst) {
         (Standing::Kept | Standing::Broken, Some(worst)) => worst,
         (Standing::Absent(_), _) => return Cell::default(),
-        _ => return Cell { text: phrase!("open"), is_exceeded: false },
+        _ => return Cell { text: phrase!("open"), is_exceeded: false, is_moved: !was_open },
     };
     let outcome = &worst.outcome;
     let same = before.outcomes.iter().find(|own| own.scenario == outcome.scenario).or(before.outcomes.first());
     let is_elsewhere = before.worst.as_ref().is_none_or(|own| own.outcome.scenario != outcome.scenario);
     let mut text = if is_elsewhere { outcome.usage_in_words() } else { percent(outcome.usage).into() };
-    if same.is_none_or(|same| same.limit.size != outcome.limit.size) {
+    let has_other_limit = same.is_none_or(|same| same.limit.size != outcome.limit.size);
+    if has_other_limit {
         text += &phrase!(": {} of {}", outcome.shown[0], outcome.shown[1]);
     }
-    Cell { text, is_exceeded: outcome.is_exceeded() }
+    let has_other_use = before.worst.as_ref().is_none_or(|own| percent(own.outcome.usage) != percent(outcome.usage));
+    Cell {
+        text,
+        is_exceeded: outcome.is_exceeded(),
+        is_moved: was_open || is_elsewhere || has_other_limit || has_other_use,
+    }
 }
 
 /// `None` where the table of capacity says it all, or where the limit stays far.
@@ -322,10 +339,16 @@ fn of_built_in(w: &System<'_>, limit: &BuiltIn, variants: &[Variant]) -> Option<
             continue;
         };
         let [_, need, has] = after.row.cells();
-        let sides = if after.row.has == limit.row.has { Phrase::new() } else { phrase!(": {need} of {has}") };
+        let has_other_limit = after.row.has != limit.row.has;
+        let has_other_use = percent(after.usage) != percent(limit.usage);
+        let sides = if has_other_limit { phrase!(": {need} of {has}") } else { Phrase::new() };
         highest = highest.max(after.usage);
-        is_moved |= percent(after.usage) != percent(limit.usage);
-        in_variants.push(Cell { text: phrase!("{}{sides}", percent(after.usage)), is_exceeded: after.usage > 1.0 });
+        is_moved |= has_other_use;
+        in_variants.push(Cell {
+            text: phrase!("{}{sides}", percent(after.usage)),
+            is_exceeded: after.usage > 1.0,
+            is_moved: has_other_limit || has_other_use,
+        });
     }
     let optional = sheet.built_in.iter().filter(|own| !own.is_required && own.usage > 1.0 && own.is_of(&limit.row));
     let optional = optional.map(|miss| phrase!("{} {}", percent(miss.usage), miss.words)).collect_vec();

@@ -69,7 +69,19 @@ fn deciding<'a>(checks: &[&'a Check]) -> Option<(State, &'a Check)> {
     checks.iter().map(|check| (state(check), *check)).min_by_key(|(state, _)| *state)
 }
 
-impl OwnGoal<'_> {
+impl<'a> OwnGoal<'a> {
+    /// Its own risk, then the others that stand for one of its checks or break one of its promises.
+    pub fn threats(&self, entries: &'a [Entry<'a>]) -> Vec<&'a Entry<'a>> {
+        let mut all = Vec::from_iter(self.risk);
+        for entry in entries {
+            let has_check = entry.checks.iter().any(|own| self.checks.iter().any(|check| check.at == own.at));
+            if !entry.is_settled() && (has_check || self.promises.iter().any(|promise| entry.breaks(promise))) {
+                all.push(entry);
+            }
+        }
+        all
+    }
+
     pub fn verdict(&self) -> Verdict {
         let of_checks = deciding(&self.checks).map(|(state, _)| state);
         let of_promises = self.promises.first().map(|promise| promise.state);
@@ -134,6 +146,26 @@ fn in_sheet<'s>(checks: &[&Check], sheet: &'s Worksheet) -> Vec<&'s Check> {
 pub(crate) fn is_resolved(w: &System<'_>, entry: &Entry<'_>) -> bool {
     let after = with_changes(w).map_or_else(|| entry.checks.clone(), |sheet| in_sheet(&entry.checks, sheet));
     entry.is_addressed() && after.iter().all(|check| check.standing != Standing::Broken)
+}
+
+/// The effect of the changes on the risks of a goal.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Outlook {
+    /// There are no changes, or the risks are accepted as they are.
+    Unchanged,
+    /// Each risk has a fix, and no calculation shows that it is too small.
+    Planned,
+    Remains,
+}
+
+pub(crate) fn outlook(w: &System<'_>, risks: &[&Entry<'_>]) -> Outlook {
+    if w.written().change.is_empty() || risks.iter().all(|entry| entry.is_accepted() && !entry.is_addressed()) {
+        Outlook::Unchanged
+    } else if risks.iter().all(|entry| entry.is_addressed() && (is_resolved(w, entry) || !entry.sets_values(w))) {
+        Outlook::Planned
+    } else {
+        Outlook::Remains
+    }
 }
 
 /// The inputs of a check that have an open question or a low confidence: "`cap` is 45000/s".
