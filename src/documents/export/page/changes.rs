@@ -75,9 +75,9 @@ pub(in crate::documents::export) fn changes(p: &Page<'_>) -> String {
             own.target.elements().map(|name| code(name)).collect_vec().join(", "),
             capital(&p.entries_named(|entry| entry.is_addressed_by(w, &own)).unwrap_or_default()),
             own.phase.as_deref().map(code).unwrap_or_default(),
-            missing.text("the owner of", "", own.owner.as_deref().map(markdown)),
-            missing.text("the guardrail of", "", own.guardrail.as_deref().map(authored)),
-            p.marked(missing.text("the rollback of", "", own.rollback.as_deref().map(authored)), loses_data),
+            missing.text("the owner", "", own.owner.as_deref().map(markdown)),
+            missing.text("the guardrail", "", own.guardrail.as_deref().map(authored)),
+            p.marked(missing.text("the rollback", "", own.rollback.as_deref().map(authored)), loses_data),
         ]);
     }
     for entry in p.entries().iter().filter(|entry| entry.needs_decision()).take(PROPOSED) {
@@ -91,7 +91,7 @@ pub(in crate::documents::export) fn changes(p: &Page<'_>) -> String {
 
 fn owner(p: &Page<'_>, entry: &Entry<'_>, missing: &mut Missing) -> String {
     let own = entry.own.and_then(|(_, own)| own.owner.as_deref());
-    missing.text("the owner of", "", own.or(p.system().head().stated().owner().as_deref()).map(markdown))
+    missing.text("the owner", "", own.or(p.system().head().stated().owner().as_deref()).map(markdown))
 }
 
 fn proposed(p: &Page<'_>, entry: &Entry<'_>, missing: &mut Missing) -> Option<[String; 7]> {
@@ -100,7 +100,7 @@ fn proposed(p: &Page<'_>, entry: &Entry<'_>, missing: &mut Missing) -> Option<[S
     missing.row();
     let owner = owner(p, entry, missing);
     let cells = safeguards::of(p.system(), risk).map(|own| {
-        [missing.cell(p, "the guardrail of", "", &own.guardrail), missing.cell(p, "the rollback of", "", &own.rollback)]
+        [missing.cell(p, "the guardrail", "", &own.guardrail), missing.cell(p, "the rollback", "", &own.rollback)]
     });
     let [guardrail, rollback] = cells.unwrap_or_default();
     Some([action, String::new(), format!("Risk {}", entry.number), String::new(), owner, guardrail, rollback])
@@ -112,7 +112,7 @@ fn mitigation(p: &Page<'_>, entry: &Entry<'_>, missing: &mut Missing) -> Option<
         entry.own?.1.mitigation.as_deref().filter(|text| !text.contains('\n') && text.len() <= LONGEST_MITIGATION)?;
     missing.row();
     let owner = owner(p, entry, missing);
-    let [guardrail, rollback] = ["the guardrail of", "the rollback of"].map(|value| missing.text(value, "", None));
+    let [guardrail, rollback] = ["the guardrail", "the rollback"].map(|value| missing.text(value, "", None));
     let action = authored(text.trim_end_matches('.'));
     Some([action, String::new(), format!("Risk {}", entry.number), String::new(), owner, guardrail, rollback])
 }

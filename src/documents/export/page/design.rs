@@ -56,8 +56,8 @@ pub(in crate::documents::export) fn stores(p: &Page<'_>, wanted: impl Fn(&Store)
         let name = code(store.at.name());
         missing.row();
         let [runs_as, waits] =
-            [&store.runs_as, &store.write_waits_for].map(|own| missing.cell(p, "the replication of", &name, own));
-        let value = if store.is_described { "the failover of" } else { "the replication of" };
+            [&store.runs_as, &store.write_waits_for].map(|own| missing.cell(p, "the replication", &name, own));
+        let value = if store.is_described { "the failover" } else { "the replication" };
         let loss = missing.cell(p, value, &name, &store.machine_loss);
         rows.push([name, runs_as, waits, loss, p.cell(&store.backup)]);
     }
@@ -102,12 +102,12 @@ pub(in crate::documents::export) fn calls(p: &Page<'_>, wanted: impl Fn(&CallRow
         let repeats = |risk: &Risk| risk.concerns(&row.at, is_unsafe_repeat);
         let repeat = if p.risks_named(repeats).is_some() { Repeat::Unsafe } else { row.repeat };
         missing.row();
-        let timeout = p.marked(missing.cell(p, "the timeout of", &name, &row.timeout), waits);
-        let attempts = missing.cell(p, "the attempts of", &name, &row.attempts);
+        let timeout = p.marked(missing.cell(p, "the timeout", &name, &row.timeout), waits);
+        let attempts = missing.cell(p, "the attempts", &name, &row.attempts);
         // Whether a repeat is safe matters once something is known to repeat it.
         let is_repeated = row.repeats_writes || row.attempts.known().is_some();
         let repeat = if repeat == Repeat::NotStated && !is_repeated { Repeat::Irrelevant } else { repeat };
-        let repeat = p.marked(missing.cell(p, "the idempotency of", &name, &repeat.cell()), repeats);
+        let repeat = p.marked(missing.cell(p, "the idempotency", &name, &repeat.cell()), repeats);
         let amplification = p.marked(p.cell(row.shown_amplification(p.system())), multiplies);
         rows.push([title, p.cell(&row.peak), timeout, attempts, amplification, repeat]);
     }
@@ -136,7 +136,7 @@ pub(in crate::documents::export) fn transactions(p: &Page<'_>) -> String {
             continue;
         }
         missing.row();
-        let protocol = p.marked(missing.cell(p, "the protocol of", &name, &own.protocol), is_behind);
+        let protocol = p.marked(missing.cell(p, "the protocol", &name, &own.protocol), is_behind);
         rows.push([name, p.cell(&own.participants), protocol, own.steps.iter().map(step).collect_vec().join(", ")]);
     }
     let repeated =
@@ -150,9 +150,9 @@ pub(in crate::documents::export) fn locks(p: &Page<'_>) -> String {
         let name = code(own.at.name());
         missing.row();
         if !own.has_ttl {
-            missing.add("the TTL of", &name);
+            missing.add("the TTL", &name);
         }
-        let fencing = missing.cell(p, "the fencing of", &name, &own.fencing);
+        let fencing = missing.cell(p, "the fencing", &name, &own.fencing);
         let fencing = p.marked(fencing, |risk| risk.concerns(&own.at, |_| true));
         rows.push([name, p.cell(&own.protects), p.cell(&own.store), p.cell(&own.lease), fencing]);
     }

@@ -22,7 +22,9 @@ pub(in crate::documents::export) fn flows(p: &Page<'_>) -> String {
         parts.extend([introduction(p, *id, flow), diagram(&Sequence::of_flow(*id, flow))]);
     }
     parts.push(p.more(all.len().saturating_sub(MOST), "flow", "flows"));
-    if let Some(first) = searched.invariants.first().filter(|_| !all.is_empty()) {
+    if !all.is_empty()
+        && let Some(first) = searched.invariants.first()
+    {
         let bounds = p.text(&first.bounds);
         let scope = if !bounds.is_empty() && searched.invariants.iter().all(|own| own.bounds == first.bounds) {
             format!(" with {bounds}")

@@ -29,7 +29,7 @@ impl Missing {
         self.rows += 1;
     }
 
-    /// `value` reads like "the timeout of".
+    /// `value` reads like "the timeout".
     pub fn add(&mut self, value: &'static str, name: &str) {
         self.by_value.entry(value).or_default().insert((self.rows, name.to_owned()));
     }
@@ -52,7 +52,7 @@ impl Missing {
 
     /// "Not stated: the timeout and the attempts of `a` → `b`; the owner of any change."
     pub fn line(&self) -> String {
-        let mut by_rows: IndexMap<(String, &str), Vec<&str>> = IndexMap::new();
+        let mut by_rows: IndexMap<String, Vec<&str>> = IndexMap::new();
         for (value, rows) in &self.by_value {
             let names: IndexSet<&str> = rows.iter().map(|(_, name)| name.as_str()).collect();
             let is_counted = names.contains("");
@@ -62,10 +62,9 @@ impl Missing {
                 n if is_counted || names.len() > NAMED => counted(n as u64, self.noun),
                 _ => join(names, "and"),
             };
-            let (what, link) = value.rsplit_once(' ').unwrap_or((value, ""));
-            by_rows.entry((whose, link)).or_default().push(what);
+            by_rows.entry(whose).or_default().push(*value);
         }
-        let parts = by_rows.iter().map(|((whose, link), all)| format!("{} {link} {whose}", join(all, "and")));
+        let parts = by_rows.iter().map(|(whose, values)| format!("{} of {whose}", join(values, "and")));
         if by_rows.is_empty() { String::new() } else { format!("Not stated: {}.", parts.collect_vec().join("; ")) }
     }
 }

@@ -19,19 +19,30 @@ const STEPS: usize = 9;
 
 /// `is_told` says whether it shows its counterexample.
 pub(super) fn item(p: &Page<'_>, entry: &Entry<'_>, is_told: bool) -> String {
-    let steps = entry.calculated.filter(|_| is_told).map(|risk| steps(p, risk)).unwrap_or_default();
+    let steps = match entry.calculated {
+        Some(risk) if is_told => steps(p, risk),
+        _ => Vec::new(),
+    };
     let own = entry.own.map(|(_, own)| own);
     let text = own.and_then(|own| own.text.as_deref()).map(|text| stated("", &ended(text))).unwrap_or_default();
     let cause = match entry.calculated {
         Some(risk) if text.is_empty() && !is_of_checks(entry) => consequence_before(p.system(), risk, &steps),
         _ => String::new(),
     };
-    let figure = entry.checks.first().filter(|_| cause.is_empty()).map(|check| figure(p, entry, check, &text));
-    // The race is in the middle of a counterexample, which a cut would lose.
-    let whole = entry.calculated.and_then(|risk| risk.lead().story()).filter(|_| steps.len() > STEPS + 1);
-    let story = itemised(p, &whole.map_or(steps, Story::turns));
-    let first = [headline(p, entry, &text), text, cause, figure.unwrap_or_default()];
-    let decision = [decision(p, entry)].into_iter().chain(own.into_iter().flat_map(details)).collect_vec();
+    let figure = match entry.checks.first() {
+        Some(check) if cause.is_empty() => figure(p, entry, check, &text),
+        _ => String::new(),
+    };
+    let story = match entry.calculated.and_then(|risk| risk.lead().story()) {
+        // The race is in the middle of a counterexample, which a cut would lose.
+        Some(whole) if steps.len() > STEPS + 1 => itemised(p, &whole.turns()),
+        _ => itemised(p, &steps),
+    };
+    let first = [headline(p, entry, &text), text, cause, figure];
+    let mut decision = vec![decision(p, entry)];
+    if let Some(own) = own {
+        decision.extend(details(own));
+    }
     if first.iter().chain(&decision).any(|part| part.contains('\n')) {
         paragraphs(first.into_iter().chain([story]).chain(decision))
     } else if story.is_empty() {
@@ -66,7 +77,10 @@ fn comparison(check: &Check) -> Option<Phrase> {
 /// Empty if the text of the author has both numbers.
 fn figure(p: &Page<'_>, entry: &Entry<'_>, check: &Check, text: &str) -> String {
     let is_said = check.decisive().is_some_and(|own| own.shown.iter().all(|side| text.contains(&markdown(side))));
-    let Some(comparison) = comparison(check).filter(|_| !is_said) else { return String::new() };
+    if is_said {
+        return String::new();
+    }
+    let Some(comparison) = comparison(check) else { return String::new() };
     let has_own_headline = entry.own.is_some_and(|(_, own)| own.headline.is_some());
     if entry.calculated.is_some() && !has_own_headline {
         p.sentence(phrase!("it needs {comparison}"))
@@ -76,16 +90,26 @@ fn figure(p: &Page<'_>, entry: &Entry<'_>, check: &Check, text: &str) -> String 
 }
 
 fn decision(p: &Page<'_>, entry: &Entry<'_>) -> String {
-    let accepted = entry.own.and_then(|(_, own)| own.accepted.as_deref());
-    let accepted = accepted.map(|why| format!("*Accepted:* {}", authored(&ended(why)))).unwrap_or_default();
-    let settled =
-        if entry.is_settled() { "*Settled:* it stays within its limit in every calculated scenario." } else { "" };
-    let suggested = entry.calculated.filter(|_| entry.needs_decision()).map(|risk| {
-        line([("*Fix:*", &risk.fix), ("*Or:*", &risk.setting)].map(|(label, fix)| {
-            fix.as_ref().map_or_else(String::new, |fix| format!("{label} {}.", fix_in_full(p.system(), risk, fix)))
-        }))
-    });
-    line([settled.to_owned(), changes(p, entry), suggested.unwrap_or_default(), accepted])
+    let mut parts = Vec::new();
+    if entry.is_settled() {
+        parts.push("*Settled:* it stays within its limit in every calculated scenario.".to_owned());
+    }
+    parts.push(changes(p, entry));
+    if entry.needs_decision()
+        && let Some(risk) = entry.calculated
+    {
+        for (label, fix) in [("*Fix:*", &risk.fix), ("*Or:*", &risk.setting)] {
+            if let Some(fix) = fix {
+                parts.push(format!("{label} {}.", fix_in_full(p.system(), risk, fix)));
+            }
+        }
+    }
+    if let Some((_, own)) = entry.own
+        && let Some(why) = &own.accepted
+    {
+        parts.push(format!("*Accepted:* {}", authored(&ended(why))));
+    }
+    line(parts)
 }
 
 /// The changes of the author. One that an earlier risk has printed is only referred to.
@@ -107,11 +131,24 @@ fn changes(p: &Page<'_>, entry: &Entry<'_>) -> String {
     if parts.is_empty() {
         return String::new();
     }
-    let sheet = with_changes(w).filter(|_| entry.sets_values(w));
-    let after = entry.checks.iter().filter_map(|check| sheet?.check(check.at.name()));
-    let left = after.filter(|check| check.standing == Standing::Broken).find_map(comparison);
-    let left = left.map(|left| format!("**That is not enough:** {}.", p.text(left)));
-    line(["*Fix:*".to_owned()].into_iter().chain(parts).chain(left))
+    format!("*Fix:* {}", line([line(parts), shortfall(p, entry)]))
+}
+
+/// A sentence on the first check of a risk that stays broken with the changes.
+fn shortfall(p: &Page<'_>, entry: &Entry<'_>) -> String {
+    if !entry.sets_values(p.system()) {
+        return String::new();
+    }
+    let Some(sheet) = with_changes(p.system()) else { return String::new() };
+    for check in &entry.checks {
+        if let Some(after) = sheet.check(check.at.name())
+            && after.standing == Standing::Broken
+            && let Some(left) = comparison(after)
+        {
+            return format!("**That is not enough:** {}.", p.text(left));
+        }
+    }
+    String::new()
 }
 
 fn details(risk: &brief::Risk) -> Vec<String> {

@@ -38,11 +38,13 @@ fn end(p: &Page<'_>) -> usize {
 fn in_status(p: &Page<'_>) -> Range<usize> {
     let (all, first, brief) = (end(p), usize::from(p.places("worst-problem")), p.system().written());
     let most = if brief.ranks_risks() { brief.risk.len().clamp(FIRST, RANKED) } else { FIRST };
-    let end = match () {
-        () if !p.places("status") || p.places("calculated-risks") => first,
+    let end = if !p.places("status") || p.places("calculated-risks") {
+        first
+    } else if p.places("failure-modes") && all > most + 1 {
         // A single risk takes no more room than its count.
-        () if p.places("failure-modes") && all > most + 1 => most,
-        () => all,
+        most
+    } else {
+        all
     };
     first.min(all)..end.min(all)
 }
@@ -50,11 +52,13 @@ fn in_status(p: &Page<'_>) -> Range<usize> {
 pub(in crate::documents::export) fn status(p: &Page<'_>) -> String {
     let listed = in_status(p);
     let later = end(p) - listed.end;
-    let more = (later > 0 && !listed.is_empty()).then(|| {
-        let (number, follow) = (capital(&count(later as u64)), agree(later, "follows", "follow"));
-        format!("{number} more {} {follow} below, under \"Risks\".", noun(later, "risk"))
-    });
-    paragraphs([verdict(p), list(p, listed), more.unwrap_or_default()])
+    let mut more = String::new();
+    if later > 0 && !listed.is_empty() {
+        let follow = agree(later, "follows", "follow");
+        more =
+            format!("{} more {} {follow} below, under \"Risks\".", capital(&count(later as u64)), noun(later, "risk"));
+    }
+    paragraphs([verdict(p), list(p, listed), more])
 }
 
 pub(in crate::documents::export) fn worst(p: &Page<'_>) -> String {

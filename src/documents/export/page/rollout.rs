@@ -50,11 +50,14 @@ fn of_traffic(p: &Page<'_>) -> String {
             [stated.share().map(|share| percent(share.get())), stated.bake().map(|bake| format!("for {bake}"))];
         let is_timed = stated.rollback().as_ref().is_some_and(|back| back.time.is_some()) && stated.share().is_some();
         let is_shown = p.is_unabridged || p.risks_named(|risk| risk.concerns(&phase.at, |_| true)).is_some();
-        let cost = slo.as_ref().filter(|_| is_timed && is_shown).and_then(|slo| of_phase(phase, slo));
+        let cost = match &slo {
+            Some(slo) if is_timed && is_shown => of_phase(phase, slo),
+            _ => None,
+        };
         let cost =
             cost.map(|cost| format!("{} of the error budget", percent(crate::text::number::rounded(cost.spent, 2))));
         missing.row();
-        let back = missing.text("the rollback of", &name, stated.rollback().as_ref().map(|back| rollback(p, back)));
+        let back = missing.text("the rollback", &name, stated.rollback().as_ref().map(|back| rollback(p, back)));
         rows.push([
             name,
             p.cell(traffic.into_iter().flatten().collect_vec().join(" ")),
