@@ -1,8 +1,10 @@
 //! The document as the argument of its author: recommendation, ranked risks, changes, goals and dismissals.
 
 mod dismissals;
+mod misleading;
 mod properties;
 mod saying_less;
+mod screens;
 
 use crate::cli_support::Sandbox;
 use crate::examples::{assert_has, assert_lacks};

@@ -130,9 +130,13 @@ retry_on = ['timeout', 'throttled']
 backoff.kind = 'none'
 max_concurrency = 32
 ";
-    let document = document_of(brief);
-    let row = document.lines().find(|line| line.starts_with("| The load is at its peak")).unwrap();
-    assert!(row.contains("requests fail") && !row.contains("fail after"), "{row}");
+    for (old, new) in
+        [("", ""), ("external = true", "owner = 'external'"), ("per_request = 2", "per_request = 3"), ("'2s'", "'1s'")]
+    {
+        let document = document_of(&brief.replace(old, new));
+        let row = document.lines().find(|line| line.starts_with("| The load is at its peak")).unwrap();
+        assert!(row.contains("requests fail") && !row.contains("fail after"), "{new}: {row}");
+    }
 }
 
 #[test]

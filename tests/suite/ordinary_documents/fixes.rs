@@ -94,7 +94,10 @@ fn the_repair_of_a_later_risk_replaces_a_weaker_claim() {
             ("rpo = \"0s\"", &claim),
         ];
         let text = document(&changes, "");
-        assert_has(&text, &["ne risk needs a decision.**", "*Fix:* add a third replica and wait for one follower"]);
+        assert_has(
+            &text,
+            &["**Not ready: one risk needs a decision.**", "*Fix:* add a third replica and wait for one follower"],
+        );
         assert_lacks(&text, &["claim eventual consistency"]);
     }
 }

@@ -101,7 +101,7 @@ fn two_replicas_with_quorums_get_a_third_in_the_free_zone() {
         let text = store(product, 2, OWN_WRITES, "");
         assert_has(
             &unabridged(&text),
-            &["ne risk needs a decision.**", complete_fix(&text, rule).split(" (").next().unwrap()],
+            &["**Not ready: one risk needs a decision.**", complete_fix(&text, rule).split(" (").next().unwrap()],
         );
     }
 }
