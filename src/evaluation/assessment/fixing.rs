@@ -3,7 +3,7 @@
 use super::Assessment;
 use crate::collect::CollectVec;
 use crate::evaluation::rules::batch::{Analysis, apply_all, distinct_edits};
-use crate::evaluation::rules::{Finding, FindingSummaries, FindingSummary};
+use crate::evaluation::rules::{Finding, FindingSummaries, FindingSummary, decided_risk};
 use crate::model::brief::{Brief, Date, Edit};
 
 pub use crate::evaluation::rules::batch::{Made, Which};
@@ -59,9 +59,10 @@ pub fn fixed(before: Assessment, which: Which<'_>, today: Option<Date>) -> Fixed
     Fixed { before, after, made }
 }
 
-/// The rules whose first open finding still has a fix with edits.
+/// The rules whose first open finding without a decision still has a fix with edits.
 pub fn left(known: &Assessment) -> Vec<&'static str> {
-    let keys: Vec<&FindingSummary> = known.keys.open.iter().collect_vec();
+    let keys =
+        known.keys.open.iter().filter(|key| decided_risk(known.brief(), key.rule, &key.at).is_none()).collect_vec();
     let first = keys.chunk_by(|a, b| a.rule == b.rule).map(|keys| keys[0]);
     let mut rules: Vec<&'static str> = known
         .in_full(&first.collect_vec())

@@ -78,6 +78,19 @@ fn a_change_replaces_the_suggested_fix_in_the_document_and_in_check() {
 }
 
 #[test]
+fn fix_leaves_a_risk_with_a_decision_alone_unless_its_rule_is_named() {
+    let plain = &RECEIPTS[..RECEIPTS.find("[[dismissal]]").unwrap()];
+    let undecided = format!("{plain}[risk.wait]\nheadline = 'Payers wait.'\nfindings = ['DDL-01']\n");
+    let changes_timeout = |brief: &str, command: &[&str]| folder(brief).run(command).out.contains("fixed DDL-01");
+    assert!(changes_timeout(&undecided, &["fix", FILE]));
+    for decision in ["accepted = 'It is rare.'", "mitigation = 'A proxy ends it.'", "[change.cut]\nfor = ['wait']"] {
+        let decided = format!("{undecided}{decision}\n");
+        assert!(!changes_timeout(&decided, &["fix", FILE]), "{decision}");
+        assert!(changes_timeout(&decided, &["fix", FILE, "--rule", "DDL-01"]), "{decision}");
+    }
+}
+
+#[test]
 fn a_change_that_is_too_small_is_not_reported_as_a_cure() {
     let document = document_of(&changed("pool = \"40 threads\"", "pool = \"21 threads\""));
     assert_has(

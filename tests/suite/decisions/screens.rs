@@ -32,3 +32,13 @@ fn a_decision_replaces_the_suggested_fix() {
         assert_lacks(&screen, &["86/s"]);
     }
 }
+
+#[test]
+fn a_decision_replaces_the_advice_too() {
+    for (brief, has_advice) in [(RECEIPTS.to_owned(), false), (RECEIPTS.replace("accepted = ", "text = "), true)] {
+        let mut app = app_with(&brief);
+        press(&mut app, "3");
+        let screen = shown(&mut app, 80, 40);
+        assert_eq!(screen.contains("add a second provider"), has_advice, "{screen}");
+    }
+}

@@ -44,12 +44,11 @@ impl Session {
         let missing: Vec<&FindingSummary> =
             wanted.iter().map(|(k, _)| *k).filter(|k| cache.found.iter().all(|(known, _)| known != *k)).collect_vec();
         let full = self.facts.in_full(&missing);
-        for finding in &full {
-            let mut found = assessment::found(finding, false);
+        for mut finding in full {
             if decided_risk(self.facts.brief(), finding.rule, &finding.at).is_some() {
-                found.fix = None;
+                finding.fixes.clear();
             }
-            cache.found.push((FindingSummary::of(finding), found));
+            cache.found.push((FindingSummary::of(&finding), assessment::found(&finding, false)));
         }
         let full = |(key, waived): &(&FindingSummary, bool)| {
             let found = cache.found.iter().find(|(k, _)| k == *key);

@@ -5,7 +5,9 @@ use std::collections::{HashMap, HashSet, VecDeque};
 use super::standing::Standing;
 use super::{new_errors, remains};
 use crate::collect::CollectVec;
-use crate::evaluation::rules::{Finding, FindingSummaries, FindingSummary, Fix, Listed, Rule, Touches, UNSTATED};
+use crate::evaluation::rules::{
+    Finding, FindingSummaries, FindingSummary, Fix, Listed, Rule, Touches, UNSTATED, decided_risk,
+};
 use crate::model::brief::{Brief, Date, Edit, misfits, with_edits};
 use crate::model::system::{FieldRef, System};
 
@@ -242,6 +244,10 @@ fn next_batch(current: &impl Analysis, which: Which<'_>, tried: &HashSet<String>
         let left: Vec<&FindingSummary> = keys.iter().filter(|k| !tried.contains(&k.text())).collect_vec();
         let mut batch = Batch::default();
         for finding in current.findings(&left) {
+            // The decision of the author replaces the suggestions, unless they ask for the fixes of this rule by its name.
+            if !matches!(which, Which::Rule(_)) && decided_risk(current.brief(), finding.rule, &finding.at).is_some() {
+                continue;
+            }
             let key = FindingSummary::of(&finding);
             let fits = |fix: &&Fix| {
                 !fix.edits.is_empty() && which.takes(fix) && !tried.contains(&attempt_key(&key, fix, which))
