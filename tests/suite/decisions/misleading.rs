@@ -107,3 +107,20 @@ fn explain_knows_the_fields_of_a_table_and_of_a_list() {
         assert_has(&Sandbox::new().run(&["explain", name]).ok(), &[said]);
     }
 }
+
+#[test]
+fn the_pools_of_two_calls_to_one_part_have_different_names() {
+    for back in [
+        "service.back = { external = true, latency.p50 = '100ms' }",
+        "service.back = { replicas = 4, service_time.mean = '100ms' }",
+        "dataset.back = { product = 'postgresql', service_time.mean = '100ms' }",
+    ] {
+        let pooled = FRONT.replace("attempts = 1", "attempts = 1, max_concurrency = 10");
+        let second = "call.save = { from = 'api', to = 'back', timeout = '300ms', max_concurrency = 12 }";
+        assert_has(&document_of(&format!("{pooled}{back}")), &["| `api`, each pool for `back` |"]);
+        assert_has(
+            &document_of(&format!("{pooled}{back}\n{second}")),
+            &["| `api`, each pool for `back`, call `look` |", "| `api`, each pool for `back`, call `save` |"],
+        );
+    }
+}

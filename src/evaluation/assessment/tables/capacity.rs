@@ -84,6 +84,7 @@ impl AllLimits {
                 all.push(limit_of(row, limits.variants.len()));
             }
         }
+        name_twins(&mut all);
         all.order_by(|a, b| b.rank().total_cmp(&a.rank()));
         let (least, fewest) = if checks.is_empty() { (NOTABLE, TIGHTEST) } else { (TIGHT, 0) };
         let mut sorted = Self::default();
@@ -118,6 +119,20 @@ impl AllLimits {
         let mut all = self.main.iter().chain(&self.minor).chain(&self.unconfirmed).collect_vec();
         all.order_by(|a, b| b.rank().total_cmp(&a.rank()));
         all
+    }
+}
+
+/// Two calls to one part can each have a pool. Their rows are told apart by the names of the calls.
+fn name_twins(limits: &mut [Limit]) {
+    let rows = limits.iter().flat_map(|limit| &limit.row);
+    let of_calls =
+        rows.filter(|row| row.field.kind == "call").map(|row| (row.at, row.subject, row.field)).collect_vec();
+    for limit in limits {
+        let Some(row) = &limit.row else { continue };
+        let mut alike = of_calls.iter().filter(|(at, subject, _)| (*at, *subject) == (row.at, row.subject));
+        if row.field.kind == "call" && alike.any(|(.., field)| field.id != row.field.id) {
+            limit.name = phrase!("{}, call `{}`", limit.name, row.field.name());
+        }
     }
 }
 
