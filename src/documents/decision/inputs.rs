@@ -5,6 +5,7 @@ use super::design::Design;
 use super::prose::{self, Number, Stated};
 use super::typeset::typeset;
 use crate::collect::CollectVec;
+use crate::evaluation::numbers::sizing::{Resource, Row, sizing};
 use crate::evaluation::rules::Judged;
 use crate::evaluation::rules::{FindingSummary, Severity, Topic};
 use crate::model::brief::{Confidence, Edit, NoteSource, Value};
@@ -17,6 +18,10 @@ use crate::parallel::{self, PAIR};
 const STEPS: usize = 11;
 /// The most variants of one value: its default written out, and both ends with their bisections.
 const MOST_OF_ONE: usize = 1 + 2 * (1 + STEPS);
+
+/// The fewest capacities that are tried together first.
+const TOGETHER: usize = 4;
+const CAPACITY: &str = "capacity";
 
 /// The most variants to calculate; fewer for a large brief, because each is a full check.
 fn variant_limit(system: &System<'_>) -> usize {
@@ -71,6 +76,26 @@ struct UncertainValue {
     factor: f64,
     source: Source,
     stated: bool,
+}
+
+impl UncertainValue {
+    /// The edits that multiply or divide it by a factor.
+    fn edits(&self, up: bool, factor: f64) -> Vec<Edit> {
+        let value = self.unit.written(self.unit.scaled(self.value, if up { factor } else { 1.0 / factor }));
+        self.paths.iter().map(|path| Edit::set(path, value.clone())).collect_vec()
+    }
+
+    fn with_turn(&self, turn: Option<TurningPoint>) -> Input {
+        let end = |factor: f64| self.unit.number(self.unit.scaled(self.value, factor), 1.0 - self.value);
+        Input {
+            range: [end(1.0 / self.factor), end(self.factor)],
+            what: self.what,
+            names: self.names.clone(),
+            shown: self.shown.clone(),
+            source: self.source,
+            turn,
+        }
+    }
 }
 
 /// The source of a value as a verb phrase.
@@ -152,6 +177,7 @@ pub(crate) fn inputs(design: &Design<'_>) -> Vec<Input> {
     basis.extend(measured.map(|s| Edit::unset(s.at.field("util_peak").to_string())));
     let Some(stated) = verdict(design, &basis) else { return Vec::new() };
     let (values, mut left, mut found) = (uncertain_values(design), variant_limit(system), Vec::new());
+    let (steady, values) = split_ample(design, &basis, &stated, values);
     let mut rest = &values[..];
     while left >= STEPS + 3 && !rest.is_empty() {
         // As many run side by side as fit the limit in the worst case, so that the result does not depend on the threads.
@@ -163,9 +189,38 @@ pub(crate) fn inputs(design: &Design<'_>) -> Vec<Input> {
         }
         rest = later;
     }
+    found.extend(steady.iter().map(|value| value.with_turn(None)));
     let margin = |i: &Input| i.turn.as_ref().map_or(f64::INFINITY, |t| t.margin);
     found.order_by(|a, b| margin(a).total_cmp(&margin(b)));
     found
+}
+
+/// Takes out the capacities if they change nothing even together, which two variants show for any number of them.
+///
+/// Less capacity mends no finding, and more causes none, unless an overloaded service shields those behind it.
+fn split_ample(
+    design: &Design<'_>,
+    basis: &[Edit],
+    stated: &Verdict,
+    values: Vec<UncertainValue>,
+) -> (Vec<UncertainValue>, Vec<UncertainValue>) {
+    let capacities = values.iter().filter(|value| value.what == CAPACITY).collect_vec();
+    let changes_nothing = |up: bool| {
+        let mut edits = basis.to_vec();
+        for capacity in &capacities {
+            edits.extend(capacity.edits(up, capacity.factor));
+        }
+        let is_same = design.try_change(&edits, Simulates::Never, |tried| {
+            let is_overloaded = |row: &Row| row.resource == Resource::Requests && row.is_exceeded();
+            !sizing(&tried.system).rows.iter().any(is_overloaded) && first_difference(design, stated, &tried).is_none()
+        });
+        is_same == Some(true)
+    };
+    if capacities.len() >= TOGETHER && changes_nothing(false) && changes_nothing(true) {
+        values.into_iter().partition(|value| value.what == CAPACITY)
+    } else {
+        (Vec::new(), values)
+    }
 }
 
 /// The effect of one value on the verdict, and the variants that this took: at most `limit`.
@@ -196,16 +251,7 @@ fn varied(
         let point = turning_point(design, basis, fact, up, &before, end);
         turn = point.into_iter().chain(turn).min_by(|a, b| a.margin.total_cmp(&b.margin));
     }
-    let end = |factor: f64| fact.unit.number(fact.unit.scaled(fact.value, factor), 1.0 - fact.value);
-    let input = Input {
-        range: [end(1.0 / fact.factor), end(fact.factor)],
-        what: fact.what,
-        names: fact.names.clone(),
-        shown: fact.shown.clone(),
-        source: fact.source,
-        turn,
-    };
-    (Some(input), variants)
+    (Some(fact.with_turn(turn)), variants)
 }
 
 /// The findings that decide the verdict: serious findings in stated and in default values.
@@ -222,7 +268,7 @@ fn decides(k: &FindingSummary) -> bool {
 /// The turning points of all inputs take hundreds of variants, so both sides are judged without a simulation.
 fn verdict(design: &Design<'_>, edits: &[Edit]) -> Option<Verdict> {
     design.try_change(edits, Simulates::Never, |tried| {
-        tried.findings().open.iter().filter(|key| decides(key)).cloned().collect_vec()
+        tried.of_design().open.iter().filter(|key| decides(key)).cloned().collect_vec()
     })
 }
 
@@ -241,17 +287,15 @@ fn verdict_change(
     factor: f64,
     before: &Verdict,
 ) -> Option<VerdictChange> {
-    let factor = if up { factor } else { 1.0 / factor };
-    let value = input.unit.written(input.unit.scaled(input.value, factor));
-    let mut edits = basis.to_vec();
-    edits.extend(input.paths.iter().map(|path| Edit::set(path, value.clone())));
+    let edits = [basis, &input.edits(up, factor)].concat();
     design.try_change(&edits, Simulates::Never, |tried| first_difference(design, before, &tried))?
 }
 
 fn first_difference(design: &Design<'_>, before: &Verdict, tried: &Judged<'_>) -> Option<VerdictChange> {
     let same = |a: &FindingSummary, b: &FindingSummary| a.rule == b.rule && a.at == b.at;
-    let new = tried.findings().open.iter().find(|k| decides(k) && !before.iter().any(|b| same(b, k)));
-    let gone = before.iter().find(|b| !tried.findings().open.iter().any(|k| same(b, k)));
+    let after = tried.of_design().open;
+    let new = after.iter().find(|k| decides(k) && !before.iter().any(|b| same(b, k)));
+    let gone = before.iter().find(|b| !after.iter().any(|k| same(b, k)));
     let (key, appears) = new.map(|k| (k, true)).or_else(|| gone.map(|k| (k, false)))?;
     Some(VerdictChange { headline: typeset(design.system(), key.rule.headline_for(&key.at, design.system())), appears })
 }
@@ -360,7 +404,7 @@ fn uncertain_values(design: &Design<'_>) -> Vec<UncertainValue> {
     for s in system.services() {
         if let Some(rate) = s.stated().capacity().filter(|r| r.get() > 0.0) {
             let at = s.at.field("capacity");
-            add("capacity", Some(s.id.text()), at, Unit::Rate, rate.get(), prose::stated_rate(rate, "requests"), true);
+            add(CAPACITY, Some(s.id.text()), at, Unit::Rate, rate.get(), prose::stated_rate(rate, "requests"), true);
         }
     }
     for s in system.services() {

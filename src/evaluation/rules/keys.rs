@@ -166,6 +166,14 @@ pub fn keys(system: &System<'_>, figures: &[Figure], today: Option<Date>) -> Fin
     FindingSummaries { open, waived }
 }
 
+/// The same without the rules on the review.
+pub(super) fn of_design(system: &System<'_>, figures: &[Figure], today: Option<Date>) -> FindingSummaries {
+    let found = run_rules(system, figures, today, &|rule| !rule.reports_missing() || ABSORBING.contains(rule.id));
+    let dismissed = dismissed_among(system, figures, &found);
+    let (open, waived) = settle(found, system.written(), &dismissed, today);
+    FindingSummaries { open, waived }
+}
+
 fn dismissed_among(system: &System<'_>, figures: &[Figure], found: &[FindingSummary]) -> Vec<Finding> {
     if system.has_dismissals() { super::dismissed::among(system, figures, found) } else { Vec::new() }
 }

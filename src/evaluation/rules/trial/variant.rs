@@ -3,7 +3,7 @@
 use std::cell::OnceCell;
 
 use crate::evaluation::numbers::{Figure, derive_in, derive_known};
-use crate::evaluation::rules::keys::{errors_and, in_full, keys};
+use crate::evaluation::rules::keys::{errors_and, in_full, keys, of_design};
 use crate::evaluation::rules::{Finding, FindingSummaries, FindingSummary, Report, Rule, Severity, check, moved};
 use crate::model::brief::{Brief, Date, Edit, Problem, with_edits};
 use crate::model::system::System;
@@ -76,6 +76,11 @@ impl<'a> Judged<'a> {
 
     pub(crate) fn findings(&self) -> &FindingSummaries {
         self.findings.get_or_init(|| keys(&self.system, self.figures(), self.method.today))
+    }
+
+    /// The findings without the gaps of the review, which take less time than all findings.
+    pub(crate) fn of_design(&self) -> FindingSummaries {
+        of_design(&self.system, self.figures(), self.method.today)
     }
 
     /// The errors and the findings of one rule, which take less time than all findings.
