@@ -56,7 +56,10 @@ pub(crate) fn report(id: &str) -> Option<ExplainReport<'_>> {
         (_, found) => found?,
     };
     // A manual or a question can have the name of a table.
-    if let Some(field) = field_at(id).filter(|_| explanation.fields.is_empty() && !id.contains('.')) {
+    if explanation.fields.is_empty()
+        && !id.contains('.')
+        && let Some(field) = field_at(id)
+    {
         let fields = table(id, field);
         if !fields.is_empty() {
             explanation.text = format!("{}\n\n{fields}", explanation.text.trim_end());

@@ -42,7 +42,8 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
         })?;
     }
     let facts = assessment::of(&loaded.brief, today);
-    let (offers, out) = (facts.offers(), &mut context.out);
+    let offers = facts.offers();
+    let out = &mut context.out;
     if args.json {
         out.json(&report::dismissals::report(&loaded.name, &edits, &offers, &facts.dismissals().0))?;
     } else if edits.is_empty() {

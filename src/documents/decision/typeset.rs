@@ -15,7 +15,8 @@ use crate::text::{Mark, NamedIn, Phrase, phrase};
 pub(crate) fn typeset(w: &System<'_>, phrase: impl Display) -> String {
     let phrase = Phrase::of(phrase);
     let mut text = String::new();
-    let (signs, mut start) = (signs_of(&phrase), 0);
+    let signs = signs_of(&phrase);
+    let mut start = 0;
     while let Some(span) = Span::first(&signs[start..]) {
         text += &words(w, &phrase.part(start..start + span.opens));
         let inner = &phrase[start + span.opens + 1..start + span.closes];

@@ -383,7 +383,8 @@ impl Assessment {
 
     /// Reads the statements that are printed from its results.
     pub(crate) fn with_results<T>(&self, read: impl FnOnce(statements::Results<'_>) -> T) -> T {
-        let (system, report) = (self.system(), self.report());
+        let system = self.system();
+        let report = self.report();
         read(statements::Results {
             w: &system,
             figures: &self.figures,

@@ -314,7 +314,8 @@ impl Results<'_> {
 
     /// The findings of a risk and the promises of a goal that do not exist.
     pub fn dangling(self) -> Vec<Notice> {
-        let (brief, mut all) = (self.w.written(), Vec::new());
+        let brief = self.w.written();
+        let mut all = Vec::new();
         let findings = self.open.iter().chain(self.waived.iter().map(|(finding, _)| finding)).chain(dismissed(self.w));
         let keys = findings.filter(|finding| finding.grade().is_problem()).map(Finding::key).collect_vec();
         for (id, risk) in &brief.risk {

@@ -145,8 +145,8 @@ fn service(s: &ServiceView<'_>, figures: &Figures<'_>, is_rate_stated: bool) -> 
     let (mut rows, known) = (Vec::new(), s.load());
     let load = known.admitted.filter(|load| is_rate_stated && *load > 0.0);
     rows.extend(load.map(|load| Row::text(marked(&compact_rate(load), known.sources.any_assumed()), Tone::Plain)));
-    let used = known.known_utilisation().filter(|_| load.is_some() || s.stated().util_peak().is_some());
-    let used = used.filter(|_| !is_throughput_dismissed(s.system(), &s.at));
+    let is_shown = (load.is_some() || s.stated().util_peak().is_some()) && !is_throughput_dismissed(s.system(), &s.at);
+    let used = if is_shown { known.known_utilisation() } else { None };
     rows.extend(used.map(|used| Row::usage(used, known.inputs.any_assumed())));
     let is_missed = |f: &Figure| f.distance().is_some_and(|d| d > 0.0);
     let row = |(id, part, name): (&str, &str, &str)| {

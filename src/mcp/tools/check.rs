@@ -75,7 +75,7 @@ fn run(call: &Call) -> Outcome {
         "change": rules::course::Summary::new(&facts.system(), &report.open).map(|own| own.sentences()),
         "promises": first(promises.map(|p| format!("{}: {} ({})", p.state.words(), p.text, p.reason())), if scope == "promises" { 4 * LISTED } else { LISTED }),
         "limits": if scope == "design" { first(facts.limits().lines().map(Phrase::into_string), 2 * LISTED) } else { Vec::new() },
-        "first_limit": facts.first_limit().filter(|_| scope == "design").map(Phrase::into_string),
+        "first_limit": if scope == "design" { facts.first_limit().map(Phrase::into_string) } else { None },
         "advice": first(advice, LISTED),
         "waived": first(report.waived.iter().map(|(f, _)| f.key()), LISTED),
         "dismissed": first(dismissals.iter().filter(|own| own.is_in_effect).map(|own| format!("{}: {}", own.id, own.because)), LISTED),

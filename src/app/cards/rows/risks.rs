@@ -47,7 +47,8 @@ fn as_change(w: &System<'_>, risk: &Risk) -> Option<Edit> {
 }
 
 fn decision(facts: &Assessment, w: &System<'_>, risk: &Risk) -> Row {
-    let (number, headline) = (risk.number, plain_sentence(w, risk.title(w)));
+    let number = risk.number;
+    let headline = plain_sentence(w, risk.title(w));
     let fix = risk.fix.as_ref().map(|fix| (plain_sentence(w, fix.says()), fix.edits.clone()));
     let advice =
         fix.as_ref().filter(|(_, edits)| edits.is_empty()).map_or_else(String::new, |(text, _)| format!(" {text}"));

@@ -161,7 +161,8 @@ pub(crate) fn report(run: CheckRun<'_>) -> CheckReport<'_> {
     let mut checks = Vec::new();
     let mut built_in = Vec::new();
     let mut variants = Vec::new();
-    let (mut dismissals, mut notices) = (Vec::new(), Vec::new());
+    let mut dismissals = Vec::new();
+    let mut notices = Vec::new();
     for brief in run.briefs {
         let file = brief.name;
         dismissals.extend(brief.facts.dismissals().0.iter().map(|own| InFile { file, item: Dismissal::new(own) }));

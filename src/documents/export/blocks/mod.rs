@@ -137,7 +137,10 @@ impl<'a> Contents<'a> {
         }
         if part.eq_ignore_ascii_case(ALL) && !matches!(kind.content, Content::OnlyOfPart) {
             return Ok(Self { page: self.page.unabridged(), links: self.links.clone() }.whole(kind));
-        } else if let Some(write) = kind.of_choice.filter(|_| !part.is_empty()) {
+        }
+        if !part.is_empty()
+            && let Some(write) = kind.of_choice
+        {
             return write(&self.page, part);
         }
         match (part, kind.of_part) {
@@ -167,7 +170,9 @@ impl<'a> Contents<'a> {
 /// The block that leaves its section for a marker. One with only some of its rows stays there too.
 fn placed_by(argument: &str) -> Option<&'static BlockKind> {
     let mut words = argument.split_whitespace();
-    named(words.next()?).filter(|_| words.all(|word| word.eq_ignore_ascii_case(ALL) || word.starts_with("columns=")))
+    let kind = named(words.next()?);
+    let has_all_rows = words.all(|word| word.eq_ignore_ascii_case(ALL) || word.starts_with("columns="));
+    if has_all_rows { kind } else { None }
 }
 
 /// A file without its front matter and its markers.

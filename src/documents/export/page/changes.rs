@@ -64,7 +64,8 @@ pub(in crate::documents::export) fn changes(p: &Page<'_>) -> String {
         let action = own.after.as_deref().map_or_else(|| code(id), |text| authored(text.trim_end_matches('.')));
         all.push((action + &before, own.clone()));
     }
-    let (mut rows, mut missing) = (Vec::new(), Missing::new("change"));
+    let mut rows = Vec::new();
+    let mut missing = Missing::new("change");
     for (text, own) in all {
         let phase = own.phase.as_ref().and_then(|phase| w.phase(phase));
         let loses_data =

@@ -67,7 +67,8 @@ fn method(p: &Page<'_>, timeline: &Timeline<'_>, id: Id) -> Option<String> {
 pub fn change(p: &Page<'_>) -> String {
     let Some(summary) = Summary::new(p.system(), &p.design.report.open) else { return String::new() };
     let timeline = Timeline::new(p.system().written());
-    let (mut rows, mut edited) = (timeline.rows(), indexmap::IndexSet::new());
+    let mut rows = timeline.rows();
+    let mut edited = indexmap::IndexSet::new();
     // Beside a part that comes, goes or moves, or in great number, the edits of fields are details.
     let is_edit = |row: &Row| row.kind == RowKind::Changed;
     if !p.is_unabridged {
@@ -78,16 +79,18 @@ pub fn change(p: &Page<'_>) -> String {
             rows.retain(|row| !is_edit(row));
         }
     }
-    let edited = (!edited.is_empty()).then(|| {
-        format!("- {}", p.sentence(phrase!("the change list has the new settings of {}", Phrase::listed(edited, 4))))
-    });
     let item = |row: &Row| {
         let how = row.part.strip_prefix("move.").and_then(|id| method(p, &timeline, Id::from(id)));
         format!("- {} {}", p.sentence(&row.words), how.unwrap_or_default()).trim_end().to_owned()
     };
-    let more =
-        (rows.len() > LISTED).then(|| format!("- The change list has {} more.", count((rows.len() - LISTED) as u64)));
-    let items: Vec<String> = rows.iter().take(LISTED).map(item).chain(more).chain(edited).collect_vec();
+    let mut items: Vec<String> = rows.iter().take(LISTED).map(item).collect_vec();
+    if rows.len() > LISTED {
+        items.push(format!("- The change list has {} more.", count((rows.len() - LISTED) as u64)));
+    }
+    if !edited.is_empty() {
+        let parts = Phrase::listed(edited, 4);
+        items.push(format!("- {}", p.sentence(phrase!("the change list has the new settings of {parts}"))));
+    }
     // The problems that remain are among the risks.
     let facts: Vec<String> = summary.achievements().iter().map(|text| p.sentence(text)).collect_vec();
     let phases = counted(summary.phases.len() as u64, "phase");

@@ -51,7 +51,8 @@ pub(in crate::documents::export) fn stores(p: &Page<'_>, wanted: impl Fn(&Store)
         all.retain(|store| !store.is_routine || has_risk(store));
     }
     let (shown, omitted) = worst(p, all, STORES, |store| store.at);
-    let (mut rows, mut missing) = (Vec::new(), Missing::new("store"));
+    let mut rows = Vec::new();
+    let mut missing = Missing::new("store");
     for store in &shown {
         let name = code(store.at.name());
         missing.row();
@@ -84,7 +85,8 @@ fn quorums(p: &Page<'_>, own: &Comparison, is_named: bool) -> String {
 pub(in crate::documents::export) fn calls(p: &Page<'_>, wanted: impl Fn(&CallRow) -> bool) -> String {
     let all = calls::calls(p.system()).iter().filter(|row| wanted(row)).cloned().collect_vec();
     let (shown, omitted) = worst(p, if p.is_unabridged { all } else { calls::joined(all) }, CALLS, |row| row.at);
-    let (mut rows, mut missing) = (Vec::new(), Missing::new("call"));
+    let mut rows = Vec::new();
+    let mut missing = Missing::new("call");
     for row in &shown {
         let remark = if row.remark.is_empty() { String::new() } else { format!(" ({})", row.remark) };
         let is_twin = |other: &CallRow| (other.from, other.to) == (row.from, row.to) && other.at != row.at;
@@ -129,9 +131,11 @@ pub(in crate::documents::export) fn transactions(p: &Page<'_>) -> String {
         let pivot = if step.is_pivot { " (no way back after it)" } else { "" };
         format!("{}{pivot}{}", code(&step.name), undo.unwrap_or_default())
     };
-    let (mut rows, mut missing) = (Vec::new(), Missing::new("transaction"));
+    let mut rows = Vec::new();
+    let mut missing = Missing::new("transaction");
     for own in coordination::transactions(p.system()) {
-        let (name, is_behind) = (code(own.at.name()), |risk: &Risk| risk.concerns(&own.at, |_| true));
+        let name = code(own.at.name());
+        let is_behind = |risk: &Risk| risk.concerns(&own.at, |_| true);
         if own.is_plain && p.risks_named(is_behind).is_none() && !p.is_unabridged && !p.places("idempotency") {
             continue;
         }
@@ -145,7 +149,8 @@ pub(in crate::documents::export) fn transactions(p: &Page<'_>) -> String {
 }
 
 pub(in crate::documents::export) fn locks(p: &Page<'_>) -> String {
-    let (mut rows, mut missing) = (Vec::new(), Missing::new("lock"));
+    let mut rows = Vec::new();
+    let mut missing = Missing::new("lock");
     for own in coordination::locks(p.system(), p.design.figures) {
         let name = code(own.at.name());
         missing.row();

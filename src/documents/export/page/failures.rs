@@ -25,13 +25,15 @@ pub(in crate::documents::export) fn notable(p: &Page<'_>) -> String {
 }
 
 fn has_risk(p: &Page<'_>, row: &Row) -> bool {
-    let (w, promises) = (p.system(), p.design.promises());
+    let w = p.system();
+    let promises = p.design.promises();
     p.design.risks().iter().any(|risk| risk.harms_data_in(row, w) || risk.harms_users_in(row, promises, w))
 }
 
 /// The main failures that are `wanted`. A long table keeps those with a risk, then the harmful ones.
 pub(in crate::documents::export) fn failures(p: &Page<'_>, wanted: impl Fn(&Row) -> bool) -> String {
-    let (w, promises) = (p.system(), p.design.promises());
+    let w = p.system();
+    let promises = p.design.promises();
     let mut shown: Vec<(usize, &Row)> = p.design.failures().iter().filter(|row| wanted(row)).enumerate().collect_vec();
     let omitted = if shown.len() > ROWS + 1 && !p.is_unabridged { shown.len() - ROWS } else { 0 };
     shown.order_by_cached_key(|(_, row)| (!has_risk(p, row), !row.effect.is_tolerated, !row.effect.is_harmful));

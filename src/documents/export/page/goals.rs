@@ -84,7 +84,8 @@ fn with_own(p: &Page<'_>, own: &[OwnGoal<'_>], wanted: impl Fn(&Goal<'_>) -> boo
 }
 
 fn own_row(p: &Page<'_>, goal: &OwnGoal<'_>, calculated: &[Goal<'_>]) -> [String; 4] {
-    let (w, stated) = (p.system(), goal.stated);
+    let w = p.system();
+    let stated = goal.stated;
     let text = stated.text.as_deref().map_or_else(|| code(&goal.id), |text| authored(text.trim_end_matches('.')));
     let priority = stated.priority.filter(|own| *own != GoalPriority::Must).map(|own| own.word().to_owned());
     let aim = [stated.measure.as_deref(), stated.target.as_deref()];
@@ -184,9 +185,10 @@ fn result(p: &Page<'_>, goal: &Goal<'_>) -> String {
                 |risk: &Risk| risk.findings.iter().any(|f| keys.clone().any(|key| key.id() == (f.rule.id, &f.at[..])));
             let first = keys.clone().next().map(FindingSummary::id);
             let has_reason = |risk: &Risk| risk.findings.iter().any(|f| first == Some((f.rule.id, &f.at[..])));
-            let risks = p
-                .risks_named_after(has_reason, is_behind)
-                .or_else(|| goal.promise.is_waived.then(|| "accepted".to_owned()));
+            let risks = match p.risks_named_after(has_reason, is_behind) {
+                None if goal.promise.is_waived => Some("accepted".to_owned()),
+                named => named,
+            };
             // The case that breaks a tolerated failure is news. Other arithmetic is not, if a risk prints it.
             let is_printed = |risk: &Risk| keys.clone().any(|key| risk.prints_numbers_of(key));
             let is_told = goal.promise.at.kind != "failure" && p.design.risks().iter().any(is_printed);

@@ -46,7 +46,9 @@ pub(in crate::documents::export) fn limits(p: &Page<'_>) -> String {
 
 /// The block for a marker that names checks or parts, and `columns=needs,has`.
 pub(in crate::documents::export) fn chosen(p: &Page<'_>, argument: &str) -> Result<String, String> {
-    let (every, mut rows, mut columns) = (p.limits().every(), Vec::<&Limit>::new(), COLUMNS.iter().collect_vec());
+    let every = p.limits().every();
+    let mut rows = Vec::<&Limit>::new();
+    let mut columns = COLUMNS.iter().collect_vec();
     for word in argument.split_whitespace() {
         if let Some(names) = word.strip_prefix("columns=") {
             columns = columns_named(names)?;
@@ -76,7 +78,8 @@ fn columns_named(names: &str) -> Result<Vec<&'static Column>, String> {
 }
 
 fn with_columns(p: &Page<'_>, columns: &[&Column]) -> String {
-    let (all, sheet) = (p.limits(), p.sheet());
+    let all = p.limits();
+    let sheet = p.sheet();
     let has_own_capacity = p.places("overload");
     let mut rows = if has_own_capacity {
         sheet.rows.iter().collect_vec()

@@ -181,7 +181,10 @@ fn numbered(numbers: impl IntoIterator<Item = usize>) -> Option<String> {
     let numbers: indexmap::IndexSet<usize> = numbers.into_iter().collect();
     let mut numbers = numbers.into_iter().take(NAMED).collect_vec();
     numbers.sort_unstable();
-    (!numbers.is_empty()).then(|| format!("{} {}", agree(numbers.len(), "risk", "risks"), join(&numbers, "and")))
+    if numbers.is_empty() {
+        return None;
+    }
+    Some(format!("{} {}", agree(numbers.len(), "risk", "risks"), join(&numbers, "and")))
 }
 
 /// A remark at the end of a cell, if there is one.
@@ -217,7 +220,8 @@ pub(super) fn footer(p: &Page<'_>) -> String {
     let opening = match p.design.dismissals().iter().filter(|own| own.is_in_effect).count() {
         0 => "All values".to_owned(),
         n => {
-            let (statements, reasons) = (counted(n as u64, "calculated statement"), agree(n, "reason", "reasons"));
+            let statements = counted(n as u64, "calculated statement");
+            let reasons = agree(n, "reason", "reasons");
             format!("The author has dismissed {statements} as not applicable. The {reasons}, and all values")
         }
     };

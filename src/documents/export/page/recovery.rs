@@ -66,8 +66,10 @@ fn chart(collapse: &Collapse, changed: Option<&Timeline>) -> String {
 pub(in crate::documents::export) fn simulation(p: &Page<'_>) -> String {
     let Some((fault, collapse)) = evidence(p.system()).collapse() else { return String::new() };
     let is_shown = |risk: &Risk| risk.findings.iter().any(|finding| reports(p.system(), finding, fault, collapse));
-    let risk = p.design.risks().iter().find(|risk| is_shown(risk));
-    let Some(risk) = risk.filter(|_| !Picture::Simulation.is_dismissed(p.system())) else { return String::new() };
+    let Some(risk) = p.design.risks().iter().find(|risk| is_shown(risk)) else { return String::new() };
+    if Picture::Simulation.is_dismissed(p.system()) {
+        return String::new();
+    }
     let number = risk.number;
     let fix = risk.fix.as_ref().filter(|fix| !fix.edits.is_empty() && fix.touches != Touches::Promise);
     let changed = fix

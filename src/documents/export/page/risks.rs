@@ -18,7 +18,8 @@ const TOLD: usize = 2;
 
 /// The risks of the author that a block `risks` lists, where a file has one.
 fn in_register(p: &Page<'_>) -> Range<usize> {
-    let (all, brief) = (p.entries().len(), p.system().written());
+    let all = p.entries().len();
+    let brief = p.system().written();
     let has_list = ["status", "failure-modes", "calculated-risks"].iter().any(|block| p.places(block));
     if !p.places("risks") || brief.ranks_risks() && has_list {
         all..all
@@ -36,7 +37,9 @@ fn end(p: &Page<'_>) -> usize {
 
 /// The risks that `status` lists.
 fn in_status(p: &Page<'_>) -> Range<usize> {
-    let (all, first, brief) = (end(p), usize::from(p.places("worst-problem")), p.system().written());
+    let all = end(p);
+    let first = usize::from(p.places("worst-problem"));
+    let brief = p.system().written();
     let most = if brief.ranks_risks() { brief.risk.len().clamp(FIRST, RANKED) } else { FIRST };
     let end = if !p.places("status") || p.places("calculated-risks") {
         first

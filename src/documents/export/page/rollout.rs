@@ -43,9 +43,11 @@ fn of_traffic(p: &Page<'_>) -> String {
     let mut all: Vec<PhaseView<'_>> = p.system().phases().collect_vec();
     all.order_by_key(|phase| phase.order().value);
     let slo = p.design.objective();
-    let (mut rows, mut missing) = (Vec::new(), Missing::new("phase"));
+    let mut rows = Vec::new();
+    let mut missing = Missing::new("phase");
     for phase in &all {
-        let (stated, name) = (phase.stated(), code(phase.id));
+        let stated = phase.stated();
+        let name = code(phase.id);
         let traffic =
             [stated.share().map(|share| percent(share.get())), stated.bake().map(|bake| format!("for {bake}"))];
         let is_timed = stated.rollback().as_ref().is_some_and(|back| back.time.is_some()) && stated.share().is_some();
@@ -89,7 +91,8 @@ fn shared_rollback(cells: Vec<&mut String>) -> String {
 pub(super) fn needed_changes(p: &Page<'_>, phase: &str) -> String {
     let changes = &p.system().written().change;
     let is_here = |id: &Id| changes.get(id).and_then(|own| own.phase.as_deref()).is_some_and(|own| own == phase);
-    let (mut whole, mut partly) = (Vec::new(), Vec::new());
+    let mut whole = Vec::new();
+    let mut partly = Vec::new();
     for entry in p.entries().iter().filter(|entry| entry.changes.iter().any(is_here)) {
         if entry.changes.iter().all(is_here) { whole.push(entry.number) } else { partly.push(entry.number) }
     }
@@ -148,9 +151,11 @@ pub(in crate::documents::export) fn tests(p: &Page<'_>) -> String {
             if *stated.metastability_probe() == Some(true) { "The system recovers when the load falls" } else { "" };
         [format!("Load test{load}"), String::new(), passes.to_owned(), String::new()]
     });
-    let (mut own, mut others) = (experiments.chain(loads).collect_vec(), Vec::new());
+    let mut own = experiments.chain(loads).collect_vec();
+    let mut others = Vec::new();
     for test in planned(p) {
-        let (risks, passes) = (capital(&numbered(test.risks).unwrap_or_default()), p.cell(&test.passes_if));
+        let risks = capital(&numbered(test.risks).unwrap_or_default());
+        let passes = p.cell(&test.passes_if);
         if test.is_stated {
             own.push([capital(&authored(test.action.trim_end_matches('.'))), risks, passes, String::new()]);
         } else {
@@ -198,6 +203,8 @@ pub(in crate::documents::export) fn alerts(p: &Page<'_>) -> String {
     let of_tests = planned(p).into_iter().map(|test| test.alert).filter(|alert| !alert.is_empty());
     let others: indexmap::IndexSet<Phrase> = burn_alert(w).map(Phrase::from).into_iter().chain(of_tests).collect();
     let label = agree(others.len(), "suggested alert", "suggested alerts");
-    let others = (!others.is_empty()).then(|| p.sentence(phrase!("{label}: {}", Phrase::separated(&others, "; "))));
-    paragraphs([stated, others.unwrap_or_default()])
+    if others.is_empty() {
+        return stated;
+    }
+    paragraphs([stated, p.sentence(phrase!("{label}: {}", Phrase::separated(&others, "; ")))])
 }

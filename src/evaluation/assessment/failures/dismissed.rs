@@ -37,7 +37,8 @@ fn by_id(w: &System<'_>) -> Vec<Row> {
 fn is_dismissed(w: &System<'_>, row: &Row, by_id: &[Row]) -> bool {
     let kind = |row: &Row| row.causes.first().map(|(kind, _)| *kind);
     let is_same = |other: &Row| {
-        let (a, b) = (&row.effect, &other.effect);
+        let a = &row.effect;
+        let b = &other.effect;
         kind(row) == kind(other) && (&a.users, &a.data, &a.because) == (&b.users, &b.data, &b.because)
     };
     by_id.iter().any(is_same) || dismissed(w).iter().any(|finding| row.repeats(finding, w))

@@ -119,13 +119,13 @@ pub(crate) fn joined(rows: Vec<CallRow>) -> Vec<CallRow> {
         };
         // The calls of one part follow each other.
         let twin = all.iter_mut().rev().take_while(|known| known.from == row.from).find(is_same);
-        match twin.filter(|_| is_plain(&row) && row.repeat != Repeat::Unsafe) {
-            Some(known) => {
+        match twin {
+            Some(known) if is_plain(&row) && row.repeat != Repeat::Unsafe => {
                 known.rates[0] += row.rates[0];
                 known.peak = per_s(known.rates[0]);
                 known.alike += 1;
             }
-            None => all.push(row),
+            _ => all.push(row),
         }
     }
     all

@@ -88,7 +88,10 @@ impl Variant {
         }
         let new = &self.new_problems;
         let are = agree(new.len(), "this problem is", "these problems are");
-        (!new.is_empty()).then(|| phrase!("{}, {are} new: {}", self.opening(), Phrase::listed(new, 3)))
+        if new.is_empty() {
+            return None;
+        }
+        Some(phrase!("{}, {are} new: {}", self.opening(), Phrase::listed(new, 3)))
     }
 
     /// "with the changes, the design has no error".
@@ -280,10 +283,10 @@ fn reasons(check: &Check) -> Phrase {
             parts.push(Phrase::of(Authored(side)));
         }
     }
-    let is_miss = |outcome: &&Outcome| outcome.is_required && outcome.is_exceeded() && outcome.scenario != "peak";
+    let is_miss = |outcome: &&Outcome| outcome.is_required && outcome.is_exceeded() && !outcome.is_at_peak();
     let others = || check.other_outcomes().filter(|outcome| percent(outcome.usage) != percent(worst.outcome.usage));
     let misses = others().filter(is_miss).take(OTHERS);
-    let usual = others().filter(|outcome| outcome.scenario == "peak");
+    let usual = others().filter(|outcome| outcome.is_at_peak());
     let in_words = |outcome: &Outcome| {
         if check.scenario_of(outcome).is_empty() {
             phrase!("{} otherwise", percent(outcome.usage))

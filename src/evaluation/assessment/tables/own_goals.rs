@@ -134,7 +134,7 @@ impl<'a> OwnGoal<'a> {
         by_use(&mut checks);
         let (state, check) = deciding(&checks)?;
         let figure = self.figure_of(w, check);
-        (figure != self.figure(w)).then_some((state, figure))
+        if figure == self.figure(w) { None } else { Some((state, figure)) }
     }
 }
 

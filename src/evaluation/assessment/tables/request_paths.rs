@@ -33,7 +33,8 @@ pub(crate) fn request_paths(w: &System<'_>) -> Vec<(String, Phrase)> {
 
 /// The entry of a workload and what follows it; `None` if it makes no call.
 fn steps(x: &WorkloadView<'_>) -> Option<(FieldRef, Phrase)> {
-    let (w, network) = (x.system(), x.system().network());
+    let w = x.system();
+    let network = x.system().network();
     let entry = network.entry(&w.service(x.stated().entry_service().as_ref()?)?)?;
     let is_taken = |edge: &&Edge| {
         edge.kind != EdgeKind::Webhook

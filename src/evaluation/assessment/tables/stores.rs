@@ -90,7 +90,8 @@ fn store(d: &DatasetView<'_>) -> Store {
 }
 
 fn is_routine(d: &DatasetView<'_>) -> bool {
-    let (stated, replication) = (d.stated(), d.replication());
+    let stated = d.stated();
+    let replication = d.replication();
     let has_own_values = stated.size().is_some()
         || stated.retention().is_some()
         || stated.backup().is_some()

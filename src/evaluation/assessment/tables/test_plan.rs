@@ -39,7 +39,8 @@ pub(crate) struct Test {
 }
 
 fn test(mode: FailureMode, action: Phrase, passes_if: impl Into<Phrase>, alert: impl Into<Phrase>) -> Test {
-    let (passes_if, alert) = (passes_if.into(), alert.into());
+    let passes_if = passes_if.into();
+    let alert = alert.into();
     Test { action, passes_if, alert, risks: Vec::new(), is_stated: false, mode: Some(mode) }
 }
 
@@ -114,18 +115,21 @@ fn of_risk(w: &System<'_>, entry: &Entry<'_>) -> Option<Test> {
     }
     let of_checks = || entry.checks.iter().find_map(|check| of_check(w, check));
     let suggested = of_checks().or_else(|| of_finding(w, entry.calculated?.lead()));
-    let Some(passes_if) = stated else { return suggested.filter(|_| !entry.is_accepted() && !entry.is_settled()) };
+    let Some(passes_if) = stated else {
+        return if entry.is_accepted() || entry.is_settled() { None } else { suggested };
+    };
     let action = suggested.map_or_else(|| phrase!("reproduce risk {}", entry.number), |test| test.action);
     Some(Test { action, passes_if, alert: Phrase::new(), risks: Vec::new(), is_stated: true, mode: None })
 }
 
 /// `None` for arithmetic that no run can show: on settings alone, or on the mean of a long time.
 fn of_check(w: &System<'_>, check: &Check) -> Option<Test> {
-    let (rate, outcome) = (check.worst.as_ref()?.rate, check.decisive()?);
-    if rate == Some(RateKind::Mean) || rate.is_none() && outcome.scenario == "peak" {
+    let rate = check.worst.as_ref()?.rate;
+    let outcome = check.decisive()?;
+    if rate == Some(RateKind::Mean) || rate.is_none() && outcome.is_at_peak() {
         return None;
     }
-    let case = if outcome.scenario == "peak" {
+    let case = if outcome.is_at_peak() {
         phrase!("run the peak load")
     } else {
         phrase!("stage the case \"{}\"", outcome.words)

@@ -62,6 +62,11 @@ pub(crate) struct Worst {
 }
 
 impl Outcome {
+    /// Whether it is the plain peak, without a failure, growth or a scenario of the author.
+    pub fn is_at_peak(&self) -> bool {
+        self.scenario == "peak"
+    }
+
     pub fn is_exceeded(&self) -> bool {
         self.usage > 1.0
     }
@@ -139,7 +144,8 @@ impl Check {
 
     /// "429 threads if A takes 8 s": the need in one of its scenarios.
     pub fn need_in(&self, outcome: &Outcome) -> Phrase {
-        let (need, scenario) = (Authored(&outcome.shown[0]), self.scenario_of(outcome));
+        let need = Authored(&outcome.shown[0]);
+        let scenario = self.scenario_of(outcome);
         if scenario.is_empty() { Phrase::of(need) } else { phrase!("{need} {scenario}") }
     }
 
@@ -155,7 +161,7 @@ impl Check {
 
     /// The words for the scenario of a result; empty for the stated values, if no rate is among them.
     pub fn scenario_of(&self, outcome: &Outcome) -> Phrase {
-        let is_plain = outcome.scenario == "peak" && self.worst.as_ref().is_none_or(|worst| worst.rate.is_none());
+        let is_plain = outcome.is_at_peak() && self.worst.as_ref().is_none_or(|worst| worst.rate.is_none());
         if is_plain { Phrase::new() } else { outcome.words.clone() }
     }
 
@@ -401,7 +407,7 @@ impl Progress<'_> {
         let Some([need, limit]) = trial.sides else { return };
         let outcomes = &mut self.check.outcomes;
         let is_as_peak = |peak: &Outcome| is_close(peak.need.size, need.size) && is_close(peak.limit.size, limit.size);
-        if outcomes.first().is_some_and(|first| first.scenario == "peak" && is_as_peak(first)) {
+        if outcomes.first().is_some_and(|first| first.is_at_peak() && is_as_peak(first)) {
             return;
         }
         let world = &setting.worlds[trial.world];

@@ -43,7 +43,8 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
 }
 
 fn is_decided(w: &System<'_>, finding: &dyn Located) -> bool {
-    let (brief, key) = (w.written(), key_text(finding.rule(), finding.at()));
+    let brief = w.written();
+    let key = key_text(finding.rule(), finding.at());
     decided_risk(brief, finding.rule(), finding.at()).is_some()
         || brief.dismissal.iter().any(|dismissal| names_finding(dismissal.id(), &key))
 }
