@@ -147,6 +147,7 @@ mod terms;
 mod times;
 mod tree_pages;
 mod typed;
+mod uncertain_inputs;
 mod verify;
 mod words;
 mod worked_examples;

@@ -176,7 +176,7 @@ pub(crate) fn inputs(design: &Design<'_>) -> Vec<Input> {
     let mut basis: Vec<Edit> = design.recommended().map(|fix| fix.edits.clone()).unwrap_or_default();
     basis.extend(measured.map(|s| Edit::unset(s.at.field("util_peak").to_string())));
     let Some(stated) = verdict(design, &basis) else { return Vec::new() };
-    let (values, mut left, mut found) = (uncertain_values(design), variant_limit(system), Vec::new());
+    let (values, mut left, mut found) = (uncertain_values(design, &basis), variant_limit(system), Vec::new());
     let (steady, values) = split_ample(design, &basis, &stated, values);
     let mut rest = &values[..];
     while left >= STEPS + 3 && !rest.is_empty() {
@@ -356,7 +356,7 @@ fn certainty(design: &Design<'_>, at: &FieldRef, stated: bool) -> (f64, Source) 
 }
 
 /// The most important fields come first, because the limit on variants may cut the list short.
-fn uncertain_values(design: &Design<'_>) -> Vec<UncertainValue> {
+fn uncertain_values(design: &Design<'_>, basis: &[Edit]) -> Vec<UncertainValue> {
     let system = design.system();
     let mut inputs: Vec<UncertainValue> = Vec::new();
     let mut add = |what: &'static str,
@@ -368,6 +368,10 @@ fn uncertain_values(design: &Design<'_>) -> Vec<UncertainValue> {
                    stated: bool| {
         let (factor, source) = certainty(design, &at, stated);
         let path = at.to_string();
+        // Varying a value that the recommended fix replaces would only undo that fix.
+        if basis.iter().any(|edit| edit.path() == path) {
+            return;
+        }
         let same =
             |i: &&mut UncertainValue| i.what == what && i.source == source && i.value.to_bits() == value.to_bits();
         if let (Some(known), Some(name)) = (inputs.iter_mut().find(same), name) {
