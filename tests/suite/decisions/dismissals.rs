@@ -151,3 +151,24 @@ fn an_agent_lists_and_dismisses_statements() {
     assert_eq!(checked["dismissed"][1], format!("OVL-02/service.mail: {REASON}"));
     assert_lacks(&format!("{}{}", checked["findings"], checked["first_limit"]), &["OVL-02", "mail reaches"]);
 }
+
+#[test]
+fn a_row_on_a_backlog_does_not_take_the_risk_of_duplicates_with_it() {
+    let brief = "schema = 7
+workload.jobs = { entry_service = 'api', rate_peak = '100/s', rate_avg = '10/s', burst = { ratio = 1, length = '1h' } }
+service.api.replicas = 2
+service.worker = { replicas = 2, service_time.mean = '2s' }
+call.send = { from = 'api', to = 'worker', async = true, queue = 'tasks' }
+queue.tasks = { on = 'worker', consumers = 40, visibility = '1s', idempotency.mode = 'none', LIMIT }
+";
+    for (limit, row) in
+        [("bound = 1000", "backlog"), ("max_age = '10min'", "wait"), ("bound = 50, max_age = '1min'", "backlog")]
+    {
+        let folder = folder(&brief.replace("LIMIT", limit));
+        let id = format!("limit/queue.tasks#{row}-after-a-burst");
+        folder.run(&["dismiss", FILE, &id, "--because", "The burst is paced."]).ok();
+        let left = folder.run(&["dismiss", FILE]).ok();
+        assert_has(&left, &["OVL-11/queue.tasks"]);
+        assert_lacks(&left, &["OVL-16/queue.tasks"]);
+    }
+}
