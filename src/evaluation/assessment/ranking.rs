@@ -1,5 +1,6 @@
 //! The one numbered list of risks: those of the author and the calculated ones, each with its decision.
 
+use super::Assessment;
 use super::risks::Risk;
 use super::tables::limits::Limit;
 use crate::collect::{CollectVec, OptionalList};
@@ -7,9 +8,9 @@ use crate::evaluation::numbers::checks::live::filled;
 use crate::evaluation::numbers::checks::{Check, Outcome, Standing, is_mended_by, worksheet};
 use crate::evaluation::promises::Promise;
 use crate::evaluation::rules::dismissed::reports;
-use crate::evaluation::rules::{Grade, Listed, Topic};
+use crate::evaluation::rules::{Grade, Listed, Rule, Topic, decided_risk};
 use crate::model::brief::{self, Change, Id, names_finding};
-use crate::model::system::System;
+use crate::model::system::{FieldRef, System};
 use crate::order::Order;
 
 #[derive(Debug)]
@@ -42,6 +43,22 @@ pub(crate) fn entries<'a>(w: &'a System<'_>, risks: &'a [Risk]) -> Vec<Entry<'a>
 /// The entry of one risk of the author, with those of its findings that are `calculated`.
 pub(crate) fn entry_of<'a>(w: &'a System<'_>, id: Id, calculated: &'a [Risk]) -> Option<Entry<'a>> {
     entries(w, calculated).into_iter().find(|entry| entry.own.is_some_and(|(own, _)| own == id))
+}
+
+/// The decision of the author on the risk that stands for a finding. It replaces the suggested fixes.
+#[derive(Debug)]
+pub(crate) struct Decision {
+    pub risk: usize,
+    pub lines: Vec<String>,
+}
+
+impl Assessment {
+    pub(crate) fn decision_on(&self, rule: &Rule, at: &[FieldRef]) -> Option<Decision> {
+        let id = decided_risk(self.brief(), rule, at)?;
+        let system = self.system();
+        let entry = entry_of(&system, id, &[])?;
+        Some(Decision { risk: entry.number, lines: entry.decision_lines(&system) })
+    }
 }
 
 /// The check with the highest use comes first.

@@ -258,9 +258,10 @@ fn explained(app: &mut App, row: &Row, area: Rect, t: &Theme) -> Vec<Line<'stati
                 return lines;
             }
             let room = usize::from(area.height).saturating_sub(lines.len());
-            let decision = app.session.keys_of(row).first().map(|key| app.session.decision_on(key)).unwrap_or_default();
-            if !decision.is_empty() {
-                for line in &decision {
+            let first = app.session.keys_of(row).first().copied();
+            if let Some(decision) = first.and_then(|key| app.session.facts.decision_on(key.rule, &key.at)) {
+                lines.extend(say(&format!("You have decided on this, as risk {}:", decision.risk), Role::Good));
+                for line in &decision.lines {
                     lines.extend(say(&text::visible(line), Role::Good));
                 }
             } else if row.about == About::Rule {

@@ -75,6 +75,13 @@ fn a_change_replaces_the_suggested_fix_in_the_document_and_in_check() {
     let checked = folder(&decided).run(&["check", FILE]).no();
     assert_has(&checked, &["error risk 3: Receipts are lost.", "fix: Queue them in `outbox`"]);
     assert_lacks(&checked, &["86/s"]);
+    for flags in [&["--all"][..], &["--format", "github"], &["--format", "sarif"], &["--format", "junit"]] {
+        let command = [&["check", FILE], flags].concat();
+        assert_has(&folder(&undecided).run(&command).no(), &["a limit of 86/s"]);
+        let checked = folder(&decided).run(&command).no();
+        assert_has(&checked, &["fix: Queue them in `outbox`"]);
+        assert_lacks(&checked, &["a limit of 86/s"]);
+    }
 }
 
 #[test]

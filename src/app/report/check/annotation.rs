@@ -61,7 +61,7 @@ fn from_problem<'a>(file: &'a str, problem: &ReadProblem) -> Annotation<'a> {
 }
 
 fn from_finding<'a>(brief: &CheckedBrief<'a>, finding: &Finding) -> Annotation<'a> {
-    let fix = finding.fixes.first().map_or_else(String::new, |fix| format!("\nFix: {}", fix.says()));
+    let fix = brief.fix_lines(finding, "Fix");
     let steps = finding.story().map(Story::sentences).into_iter().flatten().zip(1..);
     let steps = steps.map(|(step, number)| format!("\n{number}. {step}")).collect_vec().concat();
     let (line, column) = position(finding, &brief.lines).unwrap_or((1, 1));

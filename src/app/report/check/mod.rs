@@ -73,6 +73,15 @@ impl<'t> CheckedBrief<'t> {
         Self { name, lines, facts, report, unchecked, promises, missing_targets: Vec::new(), notices, deferred }
     }
 
+    /// The decision of the author on a finding, or else its first fix behind `label`. A line break precedes each line.
+    pub fn fix_lines(&self, finding: &Finding, label: &str) -> String {
+        match (self.facts.decision_on(finding.rule, &finding.at), finding.fixes.first()) {
+            (Some(decision), _) => format!("\n{}", decision.lines.join("\n")),
+            (None, Some(fix)) => format!("\n{label}: {}", fix.says()),
+            (None, None) => String::new(),
+        }
+    }
+
     /// For a brief that is already checked; `facts` stays empty.
     pub fn from_report(name: &'t str, brief: &Brief, text: &'t str, report: Report) -> Self {
         let system = System::new(brief);

@@ -5,7 +5,6 @@ use std::cell::RefCell;
 use crate::app::session::Session;
 use crate::collect::CollectVec;
 use crate::evaluation::assessment;
-use crate::evaluation::assessment::ranking::entry_of;
 use crate::evaluation::assessment::rows::{Fix, Found};
 use crate::evaluation::rules::{FindingSummary, UNSTATED, decided_risk};
 
@@ -55,16 +54,6 @@ impl Session {
             found.map_or_else(|| assessment::named(key, *waived), |(_, f)| Found { waived: *waived, ..f.clone() })
         };
         wanted.iter().map(full).collect_vec()
-    }
-
-    /// The decision of the author on the risk that stands for a finding; empty without one.
-    pub(crate) fn decision_on(&self, key: &FindingSummary) -> Vec<String> {
-        let Some(id) = decided_risk(self.facts.brief(), key.rule, &key.at) else { return Vec::new() };
-        let system = self.facts.system();
-        let Some(entry) = entry_of(&system, id, &[]) else { return Vec::new() };
-        let mut lines = vec![format!("You have decided on this, as risk {}:", entry.number)];
-        lines.extend(entry.decision_lines(&system));
-        lines
     }
 
     /// The same finding with the first of its fixes that works.

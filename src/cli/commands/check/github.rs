@@ -18,10 +18,7 @@ pub fn write(run: CheckRun<'_>, out: &mut Out) -> io::Result<()> {
     let mut gaps = Vec::new();
     for c in run.briefs {
         for f in run.complete_new_findings(c) {
-            let text = match f.fixes.first() {
-                Some(fix) => format!("{}: {}\nfix: {}", f.rule.title, f.with_condition(), fix.says()),
-                None => format!("{}: {}", f.rule.title, f.with_condition()),
-            };
+            let text = format!("{}: {}{}", f.rule.title, f.with_condition(), c.fix_lines(&f, "fix"));
             let line = command(f.severity, c.name, position(&f, &c.lines), &f.key(), &(text + &c.breaks_line(&f)));
 
             if f.rule.reports_missing() {

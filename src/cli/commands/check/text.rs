@@ -15,7 +15,7 @@ use crate::evaluation::assessment::ranking::entry_of;
 use crate::evaluation::assessment::risks::Risk;
 use crate::evaluation::numbers::{Amount, Better, Figure, by_distance, changes};
 use crate::evaluation::rules::Severity;
-use crate::evaluation::rules::{Counts, Finding, Fix, Grade, Listed, Touches, UNSTATED, by_rule};
+use crate::evaluation::rules::{Counts, Finding, Fix, Grade, Listed, Touches, UNSTATED, by_rule, decided_risk};
 use crate::model::brief::{Date, Id};
 use crate::model::system::Certainty;
 use crate::text::{agree, some_of};
@@ -250,7 +250,9 @@ impl FileText<'_> {
     fn in_full(&self, page: &mut Page, group: &[&Finding]) {
         let (facts, first) = (&self.brief.facts, group[0]);
         let repairs = |fix: &Fix| !fix.edits.is_empty() && fix.touches != Touches::Promise;
-        let tried = first.grade().is_proven() && group.iter().any(|f| f.fixes.iter().any(repairs));
+        // The edits of `dsbench fix --rule` would also undo a decision of the author.
+        let has_decision = group.iter().any(|f| decided_risk(facts.brief(), f.rule, &f.at).is_some());
+        let tried = first.grade().is_proven() && !has_decision && group.iter().any(|f| f.fixes.iter().any(repairs));
         let large = facts.brief().call.len() >= LARGE_BRIEF_CALLS;
         let plan = (tried && !large).then(|| Plan::for_rule(facts, first, self.today));
         // A plan that only lowers the promise is no repair to recommend.
@@ -268,8 +270,15 @@ impl FileText<'_> {
             if let Some(plan) = plan.as_ref().filter(|_| i == 0) {
                 effect(page, &facts.figures, &plan.after);
             }
-            let fixes = if self.all {
+            if self.all {
                 Self::origin(page, f);
+            }
+            let fixes = if let Some(decision) = facts.decision_on(f.rule, &f.at) {
+                for line in &decision.lines {
+                    page.say(2, line);
+                }
+                Vec::new()
+            } else if self.all {
                 f.fixes.clone()
             } else {
                 // One fix can contain another, as a third replica contains the wait for a follower.
