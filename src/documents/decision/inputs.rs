@@ -21,11 +21,31 @@ const MOST_OF_ONE: usize = 1 + 2 * (1 + STEPS);
 
 /// The fewest capacities that are tried together first.
 const TOGETHER: usize = 4;
-const CAPACITY: &str = "capacity";
 
 /// The most variants to calculate; fewer for a large brief, because each is a full check.
 fn variant_limit(system: &System<'_>) -> usize {
     (12_000 / (system.stated().call().len() + system.stated().service().len() + 30)).min(400)
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Quantity {
+    PeakRate,
+    Capacity,
+    Availability,
+    ClockSkew,
+    FailureDuration,
+}
+
+impl Quantity {
+    fn words(self) -> &'static str {
+        match self {
+            Self::PeakRate => "peak rate",
+            Self::Capacity => "capacity",
+            Self::Availability => "availability",
+            Self::ClockSkew => "maximum clock skew",
+            Self::FailureDuration => "typical duration of the failure",
+        }
+    }
 }
 
 /// How a value is scaled and written.
@@ -64,8 +84,7 @@ impl Unit {
 
 /// Equal values with the same source, which are varied together.
 struct UncertainValue {
-    /// The name of the quantity: "capacity".
-    what: &'static str,
+    what: Quantity,
     names: Vec<&'static str>,
     paths: Vec<String>,
     unit: Unit,
@@ -104,7 +123,7 @@ type Source = &'static str;
 /// An uncertain input and its effect on the verdict.
 #[derive(Debug, Clone)]
 pub struct Input {
-    what: &'static str,
+    what: Quantity,
     names: Vec<&'static str>,
     shown: Stated,
     source: Source,
@@ -131,10 +150,11 @@ impl Input {
     /// "capacity of `orders`".
     pub fn name(&self) -> String {
         // The guided start names its only workload `main`; the author has never seen that name.
-        if self.names.is_empty() || (self.what == "peak rate" && matches!(self.names[..], ["main" | "traffic"])) {
-            self.what.to_owned()
+        if self.names.is_empty() || (self.what == Quantity::PeakRate && matches!(self.names[..], ["main" | "traffic"]))
+        {
+            self.what.words().to_owned()
         } else {
-            format!("{} of {}", self.what, prose::names(&self.names, 3))
+            format!("{} of {}", self.what.words(), prose::names(&self.names, 3))
         }
     }
 
@@ -204,7 +224,7 @@ fn split_ample(
     stated: &Verdict,
     values: Vec<UncertainValue>,
 ) -> (Vec<UncertainValue>, Vec<UncertainValue>) {
-    let capacities = values.iter().filter(|value| value.what == CAPACITY).collect_vec();
+    let capacities = values.iter().filter(|value| value.what == Quantity::Capacity).collect_vec();
     let changes_nothing = |up: bool| {
         let mut edits = basis.to_vec();
         for capacity in &capacities {
@@ -217,7 +237,7 @@ fn split_ample(
         is_same == Some(true)
     };
     if capacities.len() >= TOGETHER && changes_nothing(false) && changes_nothing(true) {
-        values.into_iter().partition(|value| value.what == CAPACITY)
+        values.into_iter().partition(|value| value.what == Quantity::Capacity)
     } else {
         (Vec::new(), values)
     }
@@ -359,7 +379,7 @@ fn certainty(design: &Design<'_>, at: &FieldRef, stated: bool) -> (f64, Source) 
 fn uncertain_values(design: &Design<'_>, basis: &[Edit]) -> Vec<UncertainValue> {
     let system = design.system();
     let mut inputs: Vec<UncertainValue> = Vec::new();
-    let mut add = |what: &'static str,
+    let mut add = |what: Quantity,
                    name: Option<&'static str>,
                    at: FieldRef,
                    unit: Unit,
@@ -395,7 +415,7 @@ fn uncertain_values(design: &Design<'_>, basis: &[Edit]) -> Vec<UncertainValue> 
         let peak = w.rate_peak();
         if let Some(rate) = peak.value.filter(|r| r.get() > 0.0) {
             add(
-                "peak rate",
+                Quantity::PeakRate,
                 Some(w.id.text()),
                 peak.at,
                 Unit::Rate,
@@ -408,14 +428,22 @@ fn uncertain_values(design: &Design<'_>, basis: &[Edit]) -> Vec<UncertainValue> 
     for s in system.services() {
         if let Some(rate) = s.stated().capacity().filter(|r| r.get() > 0.0) {
             let at = s.at.field("capacity");
-            add(CAPACITY, Some(s.id.text()), at, Unit::Rate, rate.get(), prose::stated_rate(rate, "requests"), true);
+            add(
+                Quantity::Capacity,
+                Some(s.id.text()),
+                at,
+                Unit::Rate,
+                rate.get(),
+                prose::stated_rate(rate, "requests"),
+                true,
+            );
         }
     }
     for s in system.services() {
         let up = s.availability();
         if let Some(share) = up.value.filter(|_| !up.absent() || !s.is_external()) {
             add(
-                "availability",
+                Quantity::Availability,
                 Some(s.id.text()),
                 up.at,
                 Unit::Availability,
@@ -428,13 +456,13 @@ fn uncertain_values(design: &Design<'_>, basis: &[Edit]) -> Vec<UncertainValue> 
     let clock = system.clock();
     let skew = clock.skew_bound();
     if let Some(ms) = skew.value {
-        add("maximum clock skew", None, skew.at, Unit::Time, ms.get(), prose::stated_time(ms), skew.stated());
+        add(Quantity::ClockSkew, None, skew.at, Unit::Time, ms.get(), prose::stated_time(ms), skew.stated());
     }
     for f in system.failures() {
         let lasts = f.duration_p50();
         if let (Some(ms), true) = (lasts.value, lasts.stated()) {
             let shown = prose::stated_time(ms);
-            add("typical duration of the failure", Some(f.id.text()), lasts.at, Unit::Time, ms.get(), shown, true);
+            add(Quantity::FailureDuration, Some(f.id.text()), lasts.at, Unit::Time, ms.get(), shown, true);
         }
     }
     inputs

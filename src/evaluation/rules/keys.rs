@@ -169,6 +169,16 @@ pub fn keys(system: &System<'_>, figures: &[Figure], today: Option<Date>) -> Fin
 /// The same without the rules on the review.
 pub(super) fn of_design(system: &System<'_>, figures: &[Figure], today: Option<Date>) -> FindingSummaries {
     let found = run_rules(system, figures, today, &|rule| !rule.reports_missing() || ABSORBING.contains(rule.id));
+    settled(system, figures, found, today)
+}
+
+/// For the findings of only some rules, whose dismissed ones must not be kept as those of the brief.
+fn settled(
+    system: &System<'_>,
+    figures: &[Figure],
+    found: Vec<FindingSummary>,
+    today: Option<Date>,
+) -> FindingSummaries {
     let dismissed = dismissed_among(system, figures, &found);
     let (open, waived) = settle(found, system.written(), &dismissed, today);
     FindingSummaries { open, waived }
@@ -211,9 +221,7 @@ pub(super) fn errors_and(
         // Rules that look back are silent about a cause that an earlier rule reports.
         if r == &super::CONTRADICTED && r != rule { with_promises } else { is_needed || !r.breaks.is_empty() }
     });
-    let dismissed = dismissed_among(system, figures, &found);
-    let (open, waived) = settle(found, system.written(), &dismissed, today);
-    FindingSummaries { open, waived }
+    settled(system, figures, found, today)
 }
 
 fn run_rules(
