@@ -2,6 +2,7 @@
 //!
 //! `DSBENCH` names another build of the program.
 
+use std::fmt::Write as _;
 use std::io::{Read, Write};
 use std::path::Path;
 use std::sync::mpsc::{Receiver, channel};
@@ -12,6 +13,7 @@ use portable_pty::{Child, CommandBuilder, PtySize, native_pty_system};
 const FRAME_END: &str = "\u{1b}[?2026l";
 const F2: &str = "\u{1b}OQ";
 const DOWN: &str = "\u{1b}[B";
+const HOME: &str = "\u{1b}[H";
 const PAGE_UP: &str = "\u{1b}[5~";
 const PAGE_DOWN: &str = "\u{1b}[6~";
 /// The pause of a fast typist.
@@ -80,6 +82,35 @@ fn twenty_parts() -> String {
     (0..19).map(tier).fold(head.to_owned(), |all, own| all + &own)
 }
 
+/// Fifty checks in ten scenarios.
+fn fifty_checks() -> String {
+    let mut text =
+        "schema = 7\nworkload.users = { entry_service = 'api', rate_peak = '500/s' }\nservice.api.replicas = 8\n"
+            .to_owned();
+    for n in 0..50 {
+        writeln!(text, "values.time_{n} = '{} ms'", 100 + n).expect("a text");
+        writeln!(text, "check.c{n} = {{ text = 'Pool {n}', test = 'users.rate x time_{n} <= api.instances x 20' }}")
+            .expect("a text");
+    }
+    for n in 0..10 {
+        writeln!(text, "scenario.s{n} = {{ load = 1.{n}, set = {{ time_{n} = '150 ms' }} }}").expect("a text");
+    }
+    text
+}
+
+fn on_limits(program: &str) -> Vec<Duration> {
+    let folder = tempfile::tempdir().expect("a folder");
+    std::fs::write(folder.path().join("a.brief.toml"), fifty_checks()).expect("a brief");
+    let mut terminal = Terminal::start(program, folder.path());
+    terminal.wait_for(FRAME_END);
+    for key in [F2].into_iter().chain([PAGE_DOWN; 10]).chain([PAGE_UP; 3]).chain([HOME, "\t"]) {
+        terminal.press(key);
+    }
+    // A new time for each check, whose picture follows every key.
+    let check = ["1", "2", "0", "m", "s", "\t", "\t", "\t"];
+    check.repeat(8).into_iter().map(|key| terminal.press(key)).collect()
+}
+
 fn main() {
     let program = std::env::var("DSBENCH").unwrap_or_else(|_| env!("CARGO_BIN_EXE_dsbench").to_owned());
     for (name, brief) in [
@@ -99,6 +130,7 @@ fn main() {
         let card = [PAGE_DOWN, DOWN, DOWN, "4", "\t", DOWN, DOWN, "\r", "2", "\t", DOWN, DOWN];
         report(&format!("a key, {name}"), card.repeat(7).into_iter().map(|key| terminal.press(key)).collect());
     }
+    report("a key, fifty checks", on_limits(&program));
     let first_frame = |program: &str, end: &str| {
         let (folder, start) = (tempfile::tempdir().expect("a folder"), Instant::now());
         let terminal = Terminal::start(program, folder.path());

@@ -60,11 +60,28 @@ pub fn run(path: &Path, name: Option<PathName>, context: &mut Context) -> Outcom
                 Some(key) => again = Some(key),
                 None => writeln!(context.out, "This is the first question.\n")?,
             },
-            text if p.accept(&card, &row, &meant(&row, text), context)? => {
-                p.passed.push(row.key());
-                again = None;
+            text => {
+                let mut text = meant(&row, text);
+                if let Some(wanted) = row.options().iter().find(|own| own.label == text).and_then(|own| own.asks) {
+                    write!(context.out, "Type {wanted} > ")?;
+                    context.out.flush()?;
+                    text = format!("{text}: {}", lines.next().transpose()?.unwrap_or_default());
+                }
+                if let Some(loss) = row.answer(&p.loaded.brief, &text).ok().and_then(|answer| answer.confirmation) {
+                    write!(context.out, "{} Go on? (y/n) > ", clean(&loss))?;
+                    context.out.flush()?;
+                    if !lines.next().transpose()?.is_some_and(|line| line.trim().starts_with(['y', 'Y'])) {
+                        continue;
+                    }
+                }
+                if p.accept(&card, &row, &text, context)? {
+                    // A list can get several items, and a new headline decides nothing.
+                    if text.is_empty() || !row.is_adder && !row.is_decision {
+                        p.passed.push(row.key());
+                    }
+                    again = None;
+                }
             }
-            _ => {}
         }
     }
     writeln!(context.out, "\n{}: {}", shown(path), count(p.answered.len(), "answer"))?;
@@ -108,7 +125,9 @@ impl Prompt<'_> {
         };
         let mut open = interview::path(&self.facts, name);
         open.retain(|(_, row)| is_due(row) && !self.passed.contains(&row.key()));
-        let earlier = again.and_then(|key| interview::all_rows(brief, &self.facts).find(|(_, row)| row.key() == *key));
+        let earlier = again.and_then(|key| {
+            interview::with_decisions(brief, &self.facts).into_iter().find(|(_, row)| row.key() == *key)
+        });
         let left = open.len();
         earlier.or(open.into_iter().next()).map(|(card, row)| (card, row, left))
     }
@@ -156,8 +175,9 @@ impl Prompt<'_> {
         (self.facts, self.loaded) = (assessment::of(&after.brief, Some(self.today)), after);
         let risk = pictures::worst_risk(&self.facts, card).filter(|risk| known.as_ref() != Some(risk));
         let edits = answer.edits.iter().map(|edit| format!("  {}", edit.headline()));
+        let result = pictures::result_of(&self.facts, row);
         writeln!(context.out, "Written to the brief")?;
-        for line in edits.chain(answer.remarks).chain(risk.map(|(_, words)| format!("Risk: {words}"))) {
+        for line in edits.chain(answer.remarks).chain(result).chain(risk.map(|(_, words)| format!("Risk: {words}"))) {
             writeln!(context.out, "{}", clean(&line))?;
         }
         writeln!(context.out)?;

@@ -351,6 +351,26 @@ impl App {
             effects.extend(self.tell());
             return effects;
         }
+        if action == Action::NextField && self.session.line().is_some() {
+            let mut effects = self.tell();
+            self.draft_changed = self.field.rewrite(|cursor| self.session.completed(cursor));
+            if !self.draft_changed {
+                effects.extend(self.session.update(Msg::Do(action)));
+            }
+            effects.extend(self.tell());
+            return effects;
+        }
+        if action == Action::Waive && self.session.focus() == Focus::Screen(Screen::Brief) {
+            let top = self.offsets.get("brief").copied().unwrap_or(0);
+            let mut in_sight = String::new();
+            if let Some(preview) = &self.preview {
+                for at in top..preview.rendered.len().min(top + self.page_rows) {
+                    in_sight += &(preview.rendered.line(at).to_string() + " ");
+                }
+            }
+            self.session.open_statements(&in_sight);
+            return Vec::new();
+        }
         if action == Action::Help {
             self.offsets.insert("help", 0);
         }

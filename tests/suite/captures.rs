@@ -245,3 +245,47 @@ fn the_cards_are_captured() {
     });
     assert_assets(&[("cards.svg".to_owned(), picture(&frames, 80, "dsbench: the cards of the guide"))]);
 }
+
+/// A check of the author that fails without a zone, and a scenario.
+const PAYMENTS: &str = r#"schema = 7
+brief.title = "Card payments"
+region.eu.zones = ["a", "b"]
+workload.payments = { entry_service = "connector", rate_peak = "60/s" }
+service.connector = { replicas = 4, placement = ["eu/*"] }
+service.mail = { external = true, capacity = "100/s" }
+call.receipt = { from = "connector", to = "mail", attempts = 1 }
+failure.zone = { mode = "zone_loss", stance = "tolerate_degraded" }
+values = { authorise = "1.5 s", threads = "50" }
+scenario.slow = { text = "if the provider takes 4 s", set = { authorise = "4 s" } }
+
+[check.provider-threads]
+text = "Threads for provider calls"
+test = "payments.rate x (authorise + 90% x 0.5 s) <= connector.instances x threads"
+"#;
+
+#[test]
+fn the_limits_are_captured() {
+    let mut made = Vec::new();
+    for (width, height) in [(80, 24), (120, 40)] {
+        let home = tempfile::tempdir().expect("a folder");
+        std::fs::write(home.path().join("payments.brief.toml"), PAYMENTS).expect("a brief");
+        let mut terminal = started(home.path(), &[], width, height);
+        terminal.wait_for("promises kept");
+        terminal.press(&format!("2{}", "\u{1b}[5~".repeat(12)));
+        terminal.wait_for("[System]");
+        terminal.wait_for(" risk");
+        while !terminal.shows("[Limits]") {
+            terminal.press_and_see("\u{1b}[6~");
+        }
+        while !terminal.shows("›   authorise") {
+            terminal.press_and_see("\u{1b}[D");
+        }
+        terminal.wait_for("117 of 100");
+        made.push((format!("limits-{width}x{height}.txt"), text(&terminal)));
+        if width == 80 {
+            let frame = Frame::of(terminal.emulator.screen(), "", 1.0);
+            made.push(("limits.svg".to_owned(), picture(&[frame], width, "dsbench: the card Limits")));
+        }
+    }
+    assert_assets(&made);
+}

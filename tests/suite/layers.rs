@@ -56,7 +56,7 @@ const LAYERS: &[(&str, &str)] = &[
     ("review/handoff", "brief model_check/models system numbers rules promises coverage model_check/claims"),
     ("review", "brief system numbers rules promises assessment export review/handoff"),
     ("store", "brief import secrets traces"),
-    ("cards", "brief geography system numbers map rules plan questions assessment decision review"),
+    ("cards", "brief geography system numbers map rules promises plan questions assessment decision"),
     (
         "report",
         "cards flows templates brief formulas model_check/models system numbers reference rules promises questions diagnose import coverage \

@@ -18,6 +18,8 @@ pub(crate) struct Answer {
     pub remarks: Vec<String>,
     /// The first of those, which say how the text was read.
     pub reading: String,
+    /// A loss that a person has to confirm first.
+    pub confirmation: Option<String>,
     /// The brief with the edits.
     pub brief: Brief,
 }
@@ -31,8 +33,19 @@ impl Row {
     pub(super) fn answer_with_note(&self, brief: &Brief, text: &str, note: &str) -> Result<Answer, Error> {
         let text = text.trim().trim_end_matches(RECOMMENDED);
         let is_unknown = ["notknownyet", "unknown"].contains(&&*typed::bare(text));
-        self.edit(brief, |draft| match shortcut(text).or(is_unknown.then_some(Given::Unsure)) {
-            Some(_) if self.is_decision() => Ok(()),
+        if self.is_decision
+            && !is_unknown
+            && let Some(decision) = self.decision_in(text, note)
+        {
+            let decision = decision?;
+            return self.edit(brief, |draft| {
+                self.reopen(draft)?;
+                self.take(draft, None, &decision)
+            });
+        }
+        let is_declined = self.is_adder && ["no", "none", "nothing"].contains(&&*typed::bare(text));
+        self.edit(brief, |draft| match shortcut(text).or((is_unknown || is_declined).then_some(Given::Unsure)) {
+            None if self.is_decision => Err(self.no_option(text)),
             Some(given) => self.put_aside(draft, &given, note),
             None => {
                 self.write(draft, text)?;
@@ -45,8 +58,22 @@ impl Row {
         })
     }
 
+    /// The label of the option that a text begins with, and behind a colon the text that this asks for.
+    fn decision_in(&self, text: &str, note: &str) -> Option<Result<String, Error>> {
+        let (label, rest) = text.split_once(':').unwrap_or((text, note));
+        let choice = self.option_named(label).or_else(|| self.option_begun(label))?;
+        Some(match (choice.asks, rest.trim()) {
+            (Some(wanted), "") => Err(Error::Syntax(format!("type `{}:` and then {wanted}", choice.label))),
+            (Some(_), rest) => Ok(format!("{}: {rest}", choice.label)),
+            (None, _) => Ok(choice.label.clone()),
+        })
+    }
+
     /// Makes its value not known.
     pub fn clear(&self, brief: &Brief) -> Result<Answer, Error> {
+        if let Some(clear) = &self.clear {
+            return self.edit(brief, |draft| clear.0(draft, ""));
+        }
         if self.owns.is_empty() {
             return Err(Error::Syntax(format!("{} cannot be empty; type another value", self.header)));
         }
@@ -85,11 +112,26 @@ impl Row {
             return Err(without_path(problems.into()));
         }
         let reading = draft.readings.join(" ");
-        Ok(Answer { edits, remarks: [draft.readings, draft.remarks].concat(), reading, brief: after })
+        Ok(Answer {
+            edits,
+            remarks: [draft.readings, draft.remarks].concat(),
+            reading,
+            confirmation: draft.confirmation,
+            brief: after,
+        })
     }
 
     fn write(&self, draft: &mut Draft, text: &str) -> Result<(), Error> {
-        let exact = self.option_named(text);
+        let mut exact = self.option_named(text);
+        // In a formula, a word can be the beginning of a name only by mistake.
+        if self.takes_formula
+            && !self.is_adder
+            && exact.is_none()
+            && !text.contains(' ')
+            && draft.brief.values.get(text).is_none()
+        {
+            exact = self.option_begun(text);
+        }
         if exact.map_or(text, |choice| &choice.label) == self.value {
             return Ok(());
         }
@@ -101,11 +143,16 @@ impl Row {
             if exact.is_some() {
                 return Err(why);
             }
-            let choice = self.option_begun(text).ok_or(why)?;
             draft.brief = before;
             draft.edits.truncate(count);
             draft.readings.clear();
-            self.take(draft, Some(choice), text)?;
+            // A row that has refused a product of plain numbers cannot tell what its factors count.
+            match self.formula_in(&draft.brief, text) {
+                Some(formula) if !matches!(why, Error::Malformed { .. }) || !formula.names().is_empty() => {
+                    self.take_formula(draft, &formula)?
+                }
+                _ => self.take(draft, Some(self.option_begun(text).ok_or(why)?), text)?,
+            }
         }
         // The source of the former value is not that of this one. The hash of an import shows the change by itself.
         let noted = draft
@@ -117,7 +164,7 @@ impl Row {
         draft.apply(notes)
     }
 
-    fn take(&self, draft: &mut Draft, choice: Option<&Choice>, text: &str) -> Result<(), Error> {
+    pub(super) fn take(&self, draft: &mut Draft, choice: Option<&Choice>, text: &str) -> Result<(), Error> {
         let text = choice.map_or(text, |choice| &choice.label);
         match (choice, &self.write) {
             (Some(choice), write) if !choice.set.is_empty() || write.is_none() => {
@@ -137,7 +184,8 @@ impl Row {
     fn reopen(&self, draft: &mut Draft) -> Result<(), Error> {
         let brief = &draft.brief;
         let open = brief.open_question.iter().map(|row| ("open_question", &row.path)).enumerate();
-        let skipped = brief.skipped.iter().map(|row| ("skipped", &row.path)).enumerate();
+        let skipped = brief.skipped.iter().enumerate().filter(|(_, row)| self.is_skipped_by(row));
+        let skipped = skipped.map(|(place, row)| (place, ("skipped", &row.path)));
         let own = open.chain(skipped).filter(|(_, (_, path))| path.as_deref() == Some(&self.path));
         let edits: Vec<Edit> = own.map(|(place, (table, _))| Edit::unset(format!("{table}[{place}]"))).collect_vec();
         draft.apply(edits.into_iter().rev())
@@ -147,7 +195,12 @@ impl Row {
         self.reopen(draft)?;
         let default =
             if self.default.is_empty() { field_at(&self.path).map_or("", Field::used) } else { &self.default };
+        let own_text = self.skip_text().unwrap_or_default();
+        let note = if self.id.is_some() { "" } else { note };
         let (table, text, last) = match given {
+            _ if self.id.is_some() || self.is_optional && matches!(given, Given::Unsure) => {
+                ("skipped", &own_text, ("reason", "later"))
+            }
             Given::Skip { reason, text } => ("skipped", text, ("reason", reason.word())),
             _ => ("open_question", &self.question, ("default_used", if self.value.is_empty() { default } else { "" })),
         };
@@ -164,7 +217,11 @@ impl Row {
 fn without_path(why: Error) -> Error {
     match &why {
         Error::Invalid(problems) if !problems.is_empty() => {
-            Error::Syntax(format!("found {}, expected {}", clip(&problems[0].found, 60), problems[0].expected))
+            let first = &problems[0];
+            let is_of_formula = first.path.starts_with("values.") || first.path.starts_with("check.");
+            let help =
+                first.help.as_ref().filter(|_| is_of_formula).map(|help| format!("; {help}")).unwrap_or_default();
+            Error::Syntax(format!("found {}, expected {}{help}", clip(&first.found, 60), first.expected))
         }
         _ => why,
     }

@@ -2,8 +2,10 @@
 
 use super::typed;
 use crate::collect::CollectVec;
+use crate::evaluation::questions::free_text::Reading;
+use crate::evaluation::questions::writes::{Planned, What};
 use crate::evaluation::questions::{self, Known, Walk};
-use crate::model::brief::{Brief, Edit, Error, Id, Value, apply, links};
+use crate::model::brief::{Brief, Edit, Error, Id, Value, Values, apply, links};
 
 pub(super) struct Draft {
     pub brief: Brief,
@@ -12,11 +14,13 @@ pub(super) struct Draft {
     pub remarks: Vec<String>,
     /// Sentences on how the text was read, which a card shows while it is typed.
     pub readings: Vec<String>,
+    /// A loss that a person has to confirm first.
+    pub confirmation: Option<String>,
 }
 
 impl Draft {
     pub fn new(brief: Brief) -> Self {
-        Self { brief, edits: Vec::new(), remarks: Vec::new(), readings: Vec::new() }
+        Self { brief, edits: Vec::new(), remarks: Vec::new(), readings: Vec::new(), confirmation: None }
     }
 
     pub fn apply(&mut self, edits: impl IntoIterator<Item = Edit>) -> Result<(), Error> {
@@ -75,7 +79,14 @@ impl Draft {
         let removal = [Edit::unset(path)];
         // A part that a change retires stays in the file, and so do the references to it.
         if questions::facts::entity_of(path) == Some(path) && self.brief.filed(&removal) == removal {
-            self.apply(links::without(&self.brief, path))?;
+            let edits = links::without(&self.brief, path);
+            let is_of_formula = |edit: &Edit| Values::is_path(edit.path());
+            if edits.iter().any(is_of_formula) {
+                let name = path.rsplit('.').next().unwrap_or(path);
+                self.confirmation =
+                    Some(format!("A formula uses {name}. It then waits for a value in its place, under Limits."));
+            }
+            self.apply(edits)?;
         }
         self.apply(removal)
     }
@@ -83,6 +94,28 @@ impl Draft {
     pub fn rename(&mut self, entity: &str, to: &str) -> Result<(), Error> {
         let is_new = entity.rsplit('.').next() != Some(to);
         self.apply(is_new.then(|| Edit::Rename { path: entity.to_owned(), to: to.to_owned() }))
+    }
+
+    /// Writes what a phrase was read as.
+    pub fn write(&mut self, reading: Reading) -> Result<(), Error> {
+        for (path, to) in reading.renames {
+            self.rename(&path, &to)?;
+        }
+        for Planned { path, what } in reading.writes {
+            match what {
+                What::Set(Value::Table(fields)) if fields.is_empty() => self.create(&path)?,
+                What::Set(value) => self.set(&path, value)?,
+                What::Add(value) => self.apply([Edit::append(path, value)])?,
+                What::Entry(..) | What::Fact(..) => {}
+            }
+        }
+        for path in reading.removes {
+            if self.brief.has(&path) {
+                self.apply([Edit::unset(path)])?;
+            }
+        }
+        self.remarks.extend(reading.says);
+        Ok(())
     }
 
     /// Reads a text as the answer to a question, without the notes on its source.

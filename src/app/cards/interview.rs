@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::{Card, CardId, Rank, Row, deck};
+use super::{Card, CardId, Rank, Row, Subject, deck};
 use crate::collect::CollectVec;
 use crate::evaluation::assessment::{Assessment, at_once};
 use crate::evaluation::questions::askuser::{self, Applied, Asked, Offered, RECOMMENDED};
@@ -47,10 +47,23 @@ pub(crate) fn all_rows<'a>(brief: &'a Brief, facts: &'a Assessment) -> impl Iter
     deck(brief).into_iter().flat_map(move |id| rows(Card::without_risks(brief, facts, id)))
 }
 
+/// The same with those decisions, before the other rows of their card.
+pub(crate) fn with_decisions(brief: &Brief, facts: &Assessment) -> Vec<(CardId, Row)> {
+    let mut all = all_rows(brief, facts).collect_vec();
+    if let Some(place) = all.iter().position(|(id, _)| id.subject == Subject::Risks) {
+        let id = all[place].0.clone();
+        all.splice(place..place, super::rows::risks::decisions(facts).into_iter().map(|row| (id.clone(), row)));
+    }
+    all
+}
+
 /// The rows of a path, with or without a value. Without a name: those that Enter visits, then the other required ones.
 pub(crate) fn path(facts: &Assessment, name: Option<PathName>) -> Vec<(CardId, Row)> {
-    let mut all: Vec<(CardId, Row)> =
-        all_rows(facts.brief(), facts).filter(|(_, row)| !row.is_proposal || row.rank != Rank::Repeated).collect_vec();
+    let mut all = match name {
+        Some(PathName::Quick | PathName::Required) => all_rows(facts.brief(), facts).collect_vec(),
+        _ => with_decisions(facts.brief(), facts),
+    };
+    all.retain(|(_, row)| !row.is_proposal || row.rank != Rank::Repeated);
     // A row of the state after a change is no question if it only repeats that of today.
     let today: foldhash::HashSet<String> = all.iter().map(|(_, row)| format!("afterwards/{}", row.key())).collect();
     all.retain(|(_, row)| row.is_visited() && row.header != "Regions" || !today.contains(&row.key()));
@@ -109,15 +122,16 @@ impl Row {
     /// The recommended option comes first. For a fact about the system, that is to leave it open.
     pub fn asked(&self, preview: &dyn Fn(&str) -> String) -> Asked {
         let mut options: Vec<(&str, String)> =
-            self.options().iter().map(|own| (&*own.label, format!("{}.", own.effect))).collect_vec();
+            self.options().iter().map(|own| (&*own.label, own.description())).collect_vec();
         let unknown = |others: &[(&str, String)]| {
             let other = Some(self.other()).filter(|text| !text.is_empty());
             let typed = crate::text::join(others.iter().map(|(label, _)| (*label).to_owned()).chain(other), "or");
             let default =
                 if self.default.is_empty() { String::new() } else { format!(" Until then: {}.", self.default) };
+            let effect = if self.is_optional { "It is not asked again." } else { OPENS };
             (
                 UNKNOWN,
-                format!("{OPENS}{default}{}", if typed.is_empty() { typed } else { format!(" Or type {typed}.") }),
+                format!("{effect}{default}{}", if typed.is_empty() { typed } else { format!(" Or type {typed}.") }),
             )
         };
         if let Some(first) = self.recommended.or(self.chosen()) {
@@ -188,12 +202,13 @@ struct Rows<'a>(&'a Assessment);
 
 impl askuser::Further for Rows<'_> {
     fn texts(&self, brief: &Brief) -> Vec<String> {
-        all_rows(brief, self.0).map(|(_, row)| row.question).collect_vec()
+        with_decisions(brief, self.0).into_iter().map(|(_, row)| row.question).collect_vec()
     }
 
     fn answer(&self, brief: &Brief, question: &str, text: &str, note: &str) -> Option<askuser::Taken> {
         let is_asked = |row: &Row| row.question == question || row.former.as_deref() == Some(question);
-        let find = |brief| all_rows(brief, self.0).map(|(_, row)| row).find(is_asked);
+        let decision = |brief| with_decisions(brief, self.0).into_iter().map(|(_, row)| row).find(is_asked);
+        let find = |brief| all_rows(brief, self.0).map(|(_, row)| row).find(is_asked).or_else(|| decision(brief));
         // An earlier answer of the same document can change the wording.
         let row = find(brief).or_else(|| {
             let key = find(self.0.brief())?.key();
@@ -206,7 +221,7 @@ impl askuser::Further for Rows<'_> {
                 .chain(row.options().iter().map(|own| &*own.label))
                 .any(|own| own == label.trim_end_matches(RECOMMENDED))
         };
-        let answer = match text.split_once(": ").filter(|(label, _)| is_label(label)) {
+        let answer = match text.split_once(": ").filter(|(label, _)| is_label(label) && !row.is_decision) {
             Some((label, typed)) => {
                 row.answer_with_note(brief, typed, note).or_else(|_| row.answer_with_note(brief, label, typed))
             }

@@ -6,6 +6,7 @@
 mod answer;
 mod counts;
 mod draft;
+mod formulas;
 pub(crate) mod interview;
 mod labels;
 mod parts;
@@ -40,6 +41,7 @@ pub(crate) enum Step {
     Data,
     Calls,
     Change,
+    Limits,
     Risks,
     Rollout,
     Export,
@@ -48,13 +50,14 @@ pub(crate) enum Step {
 impl Step {
     /// Only the brief of a change has that step.
     pub fn all(brief: &Brief) -> impl Iterator<Item = Self> {
-        use Step::{Calls, Change, Data, Export, Goals, Risks, Rollout, Services, System};
-        let all = [System, Goals, Services, Data, Calls, Change, Risks, Rollout, Export];
+        use Step::{Calls, Change, Data, Export, Goals, Limits, Risks, Rollout, Services, System};
+        let all = [System, Goals, Services, Data, Calls, Change, Limits, Risks, Rollout, Export];
         all.into_iter().filter(|step| *step != Change || is_change(brief))
     }
 
     pub fn name(self) -> &'static str {
-        ["System", "Goals", "Services", "Data", "Calls", "Change", "Risks", "Rollout", "Export"][self as usize]
+        ["System", "Goals", "Services", "Data", "Calls", "Change", "Limits", "Risks", "Rollout", "Export"]
+            [self as usize]
     }
 }
 
@@ -71,11 +74,14 @@ pub(crate) enum Subject {
     Lock(Id),
     Transaction(Id),
     Calls(usize),
+    Limits,
     Risks,
     Rollout,
     Export,
     /// The rows for these fields, from any card.
     Fields(Vec<String>),
+    /// The calculated statements of the document.
+    Statements,
 }
 
 /// The state of a change that a card or a row describes.
@@ -121,7 +127,8 @@ impl Time {
 pub(crate) fn deck(brief: &Brief) -> Vec<CardId> {
     let at = |time: Time| subjects(&time.state(brief)).into_iter().map(move |subject| CardId { subject, time });
     let afterwards = is_change(brief).then(|| at(Time::Afterwards)).into_iter().flatten();
-    let last = [Subject::Risks, Subject::Rollout, Subject::Export].map(|subject| CardId { subject, time: Time::Any });
+    let last = [Subject::Limits, Subject::Risks, Subject::Rollout, Subject::Export]
+        .map(|subject| CardId { subject, time: Time::Any });
     at(Time::Today).chain(afterwards).chain(last).collect_vec()
 }
 
@@ -140,6 +147,11 @@ fn subjects(brief: &Brief) -> Vec<Subject> {
 }
 
 impl CardId {
+    /// Whether it is outside of the deck, and opened from another screen.
+    pub fn is_aside(&self) -> bool {
+        matches!(self.subject, Subject::Fields(_) | Subject::Statements)
+    }
+
     pub fn step(&self) -> Step {
         match self.subject {
             _ if self.time == Time::Afterwards => Step::Change,
@@ -147,9 +159,10 @@ impl CardId {
             Subject::Goals(_) => Step::Goals,
             Subject::Services(_) => Step::Services,
             Subject::Calls(_) => Step::Calls,
+            Subject::Limits => Step::Limits,
             Subject::Risks => Step::Risks,
             Subject::Rollout => Step::Rollout,
-            Subject::Export | Subject::Fields(_) => Step::Export,
+            Subject::Export | Subject::Fields(_) | Subject::Statements => Step::Export,
             _ => Step::Data,
         }
     }
@@ -161,6 +174,7 @@ impl CardId {
             Subject::Lock(id) => format!("Lock {id}"),
             Subject::Transaction(id) => format!("Transaction {id}"),
             Subject::Fields(_) => "Missing answers".to_owned(),
+            Subject::Statements => "Which statement does not apply?".to_owned(),
             subject => Self { subject: subject.clone(), time: Time::Any }.step().name().to_owned(),
         };
         match self.time {
@@ -174,7 +188,9 @@ impl CardId {
     pub fn of_path(brief: &Brief, path: &str) -> Self {
         let at = |time: Time| Some(Self { subject: subject_of(&time.state(brief), path)?, time });
         match at(Time::Today).or_else(|| at(Time::Afterwards)) {
-            Some(id) if matches!(id.subject, Subject::Risks | Subject::Rollout) => Self { time: Time::Any, ..id },
+            Some(id) if matches!(id.subject, Subject::Limits | Subject::Risks | Subject::Rollout) => {
+                Self { time: Time::Any, ..id }
+            }
             found => found.unwrap_or_default(),
         }
     }
@@ -208,7 +224,8 @@ fn subject_of(brief: &Brief, path: &str) -> Option<Subject> {
             let mut parts = brief.transaction.get(&id)?.participants.elements();
             parts.find(|part| brief.queue.contains_key(part)).map(|queue| Subject::Queue(queue.id))
         }
-        "risk" => Some(Subject::Risks),
+        "values" | "check" | "scenario" => Some(Subject::Limits),
+        "risk" | "dismissal" => Some(Subject::Risks),
         "phase" | "move" | "change" | "experiment" | "metric" | "alert" => Some(Subject::Rollout),
         _ => Some(Subject::System),
     }
@@ -219,7 +236,7 @@ impl Card {
     pub fn new(brief: &Brief, facts: &Assessment, id: CardId) -> Self {
         let mut card = Self::without_risks(brief, facts, id);
         if card.id.subject == Subject::Risks {
-            card.rows.splice(0..0, rows::risks::decisions(facts));
+            rows::risks::add_calculated(&mut card.rows, facts);
         }
         card
     }
@@ -228,6 +245,7 @@ impl Card {
     pub fn has_answer(&self) -> bool {
         let counts = |row: &&Row| match self.id.subject {
             Subject::System => row.is_line_of_parts,
+            Subject::Limits => !row.is_decision,
             _ => row.rank < Rank::Repeated && row.header != "Product",
         };
         self.rows.iter().filter(counts).any(|row| !row.value.is_empty())
@@ -252,6 +270,7 @@ impl Card {
     pub fn without_risks(brief: &Brief, facts: &Assessment, id: CardId) -> Self {
         let mut rows = rows::of(brief, facts, &id);
         rows::missing::add(&mut rows, brief, facts, &id);
+        rows::missing::show_awaited(&mut rows, facts);
         Self { id, rows }
     }
 }

@@ -10,10 +10,12 @@ use crate::collect::CollectVec;
 use crate::evaluation::questions::step::covers;
 use crate::evaluation::questions::writes::same;
 use crate::evaluation::questions::{QUESTIONS, Question, graph};
-use crate::model::brief::{Brief, Error, Id, Ty, Value, field_at};
+use crate::model::brief::{Brief, Error, Id, Skipped, Ty, Value, field_at};
 
 /// The limit of AskUserQuestion. Further choices can be typed.
 const LISTED: usize = 4;
+/// Begins the record of a skipped row that shares its path with others.
+const UNANSWERED: &str = "No answer on ";
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Rank {
@@ -38,6 +40,8 @@ pub(crate) struct Choice {
     pub(super) aliases: Vec<String>,
     /// The fields that it means; without any, its label is read as if it was typed.
     pub(super) set: Vec<(String, Value)>,
+    /// The text that has to follow its label and a colon: "the reason".
+    pub asks: Option<&'static str>,
 }
 
 impl Choice {
@@ -50,10 +54,22 @@ impl Choice {
         self
     }
 
+    pub(super) fn asking(self, text: &'static str) -> Self {
+        Self { asks: Some(text), ..self }
+    }
+
     /// `aliases` are separated by commas.
     pub(super) fn or(mut self, aliases: &str) -> Self {
         self.aliases.extend(aliases.split(", ").map(str::to_owned));
         self
+    }
+
+    /// Its effect as a sentence, for a client that sends text with it.
+    pub fn description(&self) -> String {
+        match self.asks {
+            Some(text) => format!("{}. Type \"{}:\" and then {text}.", self.effect, self.label),
+            None => format!("{}.", self.effect),
+        }
     }
 
     pub(super) fn holds(&self, brief: &Brief) -> bool {
@@ -100,6 +116,29 @@ pub(crate) struct Row {
     /// It has no value of its own; its answer fills other rows.
     pub is_proposal: bool,
     pub is_line_of_parts: bool,
+    /// For an item of a list, the line that takes the place of its header and its value.
+    pub title: String,
+    /// Calculated from its value: "117 of 100  117%".
+    pub result: String,
+    /// That result is a problem.
+    pub is_bad: bool,
+    /// A remark for the screen. Below a title, it takes the place of the question.
+    pub note: String,
+    /// It belongs to the titled row above it.
+    pub is_nested: bool,
+    /// Its answer adds rows to a list, whose end it is.
+    pub is_adder: bool,
+    /// Its options are actions on a risk or on another calculated statement.
+    pub is_decision: bool,
+    pub takes_formula: bool,
+    /// Without an answer, no question stays open.
+    pub(super) is_optional: bool,
+    /// Tells it from other rows with the same path.
+    pub(super) id: Option<String>,
+    /// The title that stays on the screen once it is no longer declared; empty if it just goes.
+    pub(super) trace: String,
+    /// Runs in the place of removing the fields that it owns.
+    pub(super) clear: Option<Writer>,
     /// Its answer decides which rows follow.
     pub(super) is_decisive: bool,
     /// Its value follows from the name of a part, and nothing confirms it yet.
@@ -155,6 +194,46 @@ impl Row {
         follow: impl Fn(&mut Draft, &str) -> Result<(), Error> + Send + Sync + RefUnwindSafe + 'static,
     ) -> Self {
         Self { follow: Some(Writer(Arc::new(follow))), ..self }
+    }
+
+    pub(super) fn clearing(
+        self,
+        clear: impl Fn(&mut Draft, &str) -> Result<(), Error> + Send + Sync + RefUnwindSafe + 'static,
+    ) -> Self {
+        Self { clear: Some(Writer(Arc::new(clear))), ..self }
+    }
+
+    /// `decide` gets the label of a choice, and the text that this asks for.
+    pub(super) fn deciding(
+        self,
+        choices: Vec<Choice>,
+        decide: impl Fn(&mut Draft, &str, &str) -> Result<(), Error> + Send + Sync + RefUnwindSafe + 'static,
+    ) -> Self {
+        let row = self.takes("", move |draft, text| {
+            let (label, rest) = text.split_once(':').unwrap_or((text, ""));
+            decide(draft, label, rest.trim())
+        });
+        Self { choices, is_decision: true, is_optional: true, owns: Vec::new(), ..row }
+    }
+
+    pub(super) fn adding(self) -> Self {
+        Self { is_adder: true, owns: Vec::new(), ..self }.optional().decisive()
+    }
+
+    pub(super) fn optional(self) -> Self {
+        Self { is_optional: true, ..self }
+    }
+
+    pub(super) fn nested(self) -> Self {
+        Self { is_nested: true, ..self }
+    }
+
+    pub(super) fn titled(self, title: impl Into<String>) -> Self {
+        Self { title: title.into(), ..self }
+    }
+
+    pub(super) fn identified(self, id: impl Into<String>) -> Self {
+        Self { id: Some(id.into()), ..self }
     }
 
     pub(super) fn expecting(self, expects: impl Into<String>) -> Self {
@@ -248,7 +327,7 @@ impl Row {
     }
 
     pub fn options(&self) -> &[Choice] {
-        &self.choices[..self.choices.len().min(LISTED)]
+        if self.is_adder || self.is_decision { &self.choices } else { &self.choices[..self.choices.len().min(LISTED)] }
     }
 
     /// The place of its value among the options.
@@ -258,7 +337,7 @@ impl Row {
 
     /// The hint for typing a value beside the options; empty if they are all.
     pub fn other(&self) -> String {
-        let unlisted = self.choices.iter().skip(LISTED).map(|choice| choice.label.as_str());
+        let unlisted = self.choices.iter().skip(self.options().len()).map(|choice| choice.label.as_str());
         crate::text::join(unlisted.chain(Some(&*self.expects).filter(|text| !text.is_empty())), "or")
     }
 
@@ -270,9 +349,41 @@ impl Row {
         self.rank <= Rank::Shown || self.rank == Rank::More && !self.value.is_empty()
     }
 
-    /// Whether it asks for the decision on a risk.
-    pub fn is_decision(&self) -> bool {
-        self.path == "waiver"
+    /// Whether it is an item of a list, or belongs to one.
+    pub fn is_listed(&self) -> bool {
+        self.is_nested || !self.title.is_empty()
+    }
+
+    /// Whether it is one of the numbered risks.
+    pub fn is_numbered(&self) -> bool {
+        self.is_decision && !self.trace.is_empty() && !self.choices.is_empty()
+    }
+
+    /// The row that stays in its place once its risk or its question has gone.
+    pub fn as_trace(&self) -> Option<Self> {
+        if self.trace.is_empty() {
+            return None;
+        }
+        let question = "It is settled. Ctrl-R undoes the last answer.";
+        let row = Self::new(&self.path, self.header, question).titled(&self.trace).owning([]).ranked(Rank::Shown);
+        Some(Self {
+            id: Some(self.key()),
+            trace: self.trace.clone(),
+            result: "settled".to_owned(),
+            is_decision: true,
+            ..row
+        })
+    }
+
+    /// The text of the record that it was skipped, where its path alone does not tell.
+    pub(super) fn skip_text(&self) -> Option<String> {
+        self.id.as_ref().map(|id| format!("{UNANSWERED}{id}."))
+    }
+
+    /// Whether such a record is its own.
+    pub(super) fn is_skipped_by(&self, row: &Skipped) -> bool {
+        let has_id = row.text.as_deref().is_some_and(|text| text.starts_with(UNANSWERED));
+        if self.id.is_some() { row.text == self.skip_text() } else { !has_id }
     }
 
     pub fn takes_paragraphs(&self) -> bool {
@@ -281,24 +392,34 @@ impl Row {
 
     /// Pasted lines as one. Those of a list stay apart, and so do two numbers.
     pub fn on_one_line(&self, pasted: &str) -> String {
-        let is_prose = self.is_decision() || field_at(&self.path).is_some_and(|field| matches!((field.ty)(), Ty::Text));
+        let is_prose = self.is_decision
+            || self.takes_formula
+            || self.is_adder
+            || field_at(&self.path).is_some_and(|field| matches!((field.ty)(), Ty::Text));
         if is_prose { pasted.trim_end_matches('\n').replace('\n', " ") } else { graph::on_one_line(pasted) }
     }
 
     /// Whether its answer states a field, or a part of it.
     pub fn answers(&self, field: &str) -> bool {
         let mut own = std::iter::once(&self.path).chain(&self.owns).chain(&self.settles);
-        !self.is_proposal && own.any(|path| covers(field, path) || path.contains('.') && covers(path, field))
+        !self.is_proposal
+            && !self.is_adder
+            && !self.is_decision
+            && own.any(|path| covers(field, path) || path.contains('.') && covers(path, field))
     }
 
     /// "unsure" or "skipped" for a row that was set aside without a value.
     pub fn set_aside(&self, brief: &Brief) -> Option<&'static str> {
         let is_own =
             |path: Option<&str>| path.is_some_and(|path| path == self.path || self.owns.iter().any(|own| own == path));
-        match () {
-            () if !self.value.is_empty() => None,
-            () if brief.open_question.iter().any(|row| is_own(row.path.as_deref())) => Some("unsure"),
-            () => brief.skipped.iter().any(|row| is_own(row.path.as_deref())).then_some("skipped"),
+        if !self.value.is_empty() {
+            None
+        } else if brief.open_question.iter().any(|row| is_own(row.path.as_deref())) {
+            Some("unsure")
+        } else if brief.skipped.iter().any(|row| is_own(row.path.as_deref()) && self.is_skipped_by(row)) {
+            Some("skipped")
+        } else {
+            None
         }
     }
 
@@ -343,6 +464,9 @@ impl Row {
 
     /// The same across changes of the brief.
     pub fn key(&self) -> String {
+        if let Some(id) = &self.id {
+            return id.clone();
+        }
         let time = if self.time == Time::Afterwards { "afterwards/" } else { "" };
         format!("{time}{}/{}", crate::model::brief::to_id(self.header), self.path)
     }

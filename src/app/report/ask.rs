@@ -22,6 +22,9 @@ pub(crate) fn report(facts: &Assessment, rows: &[Row]) -> AskReport {
 
 /// The effect of choosing an option, in a few lines.
 fn preview(facts: &Assessment, row: &Row, label: &str) -> Option<String> {
+    if row.options().iter().any(|own| own.label == label && own.asks.is_some()) {
+        return Some("It depends on your text.".to_owned());
+    }
     let (next, mut lines) = match row.answer(facts.brief(), label) {
         Ok(answer) => (answer.brief, answer.remarks),
         Err(why) => return Some(crate::text::capital(&why.to_string())),

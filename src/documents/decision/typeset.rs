@@ -5,6 +5,7 @@ use std::fmt::Display;
 
 use crate::collect::CollectVec;
 use crate::evaluation::assessment::risks::Risk;
+use crate::evaluation::assessment::verdict::Readiness;
 use crate::evaluation::rules::{Fix, Touches};
 use crate::model::brief::escape::{code, markdown};
 use crate::model::brief::field_names::fields_in_words;
@@ -77,7 +78,23 @@ pub(crate) fn sentence(w: &System<'_>, text: impl Display) -> String {
     if text.is_empty() || text.trim_end_matches('"').ends_with(['.', '?', '!']) { text } else { text + "." }
 }
 
-/// The same for a terminal, without the marks of Markdown.
+/// `has_risks` says that the author has listed some.
+pub(crate) fn verdict_in_words(readiness: Readiness, has_risks: bool) -> String {
+    let further = if has_risks { "further " } else { "" };
+    match readiness {
+        Readiness::Undecided { risks, has_error } => {
+            let need = crate::text::agree(risks, "risk needs", "risks need");
+            let need = format!("{} {need} a decision.", super::prose::count(risks as u64));
+            if has_error { format!("Not ready: {need}") } else { crate::text::capital(&need) }
+        }
+        Readiness::Decided => "Each risk has a decision.".to_owned(),
+        Readiness::NotDescribed => "No system is described yet.".to_owned(),
+        Readiness::Sound => format!("Ready for approval: no {further}risk was found in the stated values."),
+        Readiness::NoRiskFound => format!("No {further}risk was found in the stated values."),
+    }
+}
+
+/// A sentence for a terminal, without the marks of Markdown.
 pub(crate) fn plain_sentence(w: &System<'_>, text: impl Display) -> String {
     let (marked, mut plain) = (sentence(w, text), String::new());
     let mut letters = marked.chars();

@@ -316,9 +316,13 @@ impl Assessment {
         self.keys.open.iter().filter(|key| rules::Listed::grade(*key).is_proven())
     }
 
-    /// Their number, if that takes no trial of their fixes.
+    /// The number of all risks, with those of the author, if that takes no trial of their fixes.
     pub(crate) fn known_risks(&self) -> Option<usize> {
-        self.risks.get().map(Vec::len).or_else(|| Some(self.proven().count()).filter(|count| *count < 2))
+        let calculated = match self.risks.get() {
+            Some(risks) => risks.iter().filter(|risk| risk.own.is_none()).count(),
+            None => self.proven().filter(|key| rules::covering_risk(&self.brief, key.rule, &key.at).is_none()).count(),
+        };
+        if calculated < 2 || self.risks.get().is_some() { Some(calculated + self.brief.risk.len()) } else { None }
     }
 
     pub(crate) fn today(&self) -> Option<Date> {

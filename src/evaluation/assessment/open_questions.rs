@@ -21,6 +21,8 @@ pub(crate) struct Question {
     /// Its id as a statement. That of an open point is the key of its finding, or its rule if there are several.
     pub id: String,
     pub text: Phrase,
+    /// The fields that answer it, where they are known.
+    pub fields: Vec<FieldRef>,
 }
 
 /// The first questions that are not dismissed.
@@ -46,9 +48,12 @@ pub(crate) fn all_questions(w: &System<'_>, findings: &[Finding], listed: &[Risk
         by_rule(findings.iter().filter(is_asked)).into_iter().partition(|group| group[0].rule.concern == Concern::Data);
     let of_rule = |group: &Vec<&Finding>| {
         let id = if let [only] = group[..] { only.key() } else { group[0].rule.id.to_owned() };
-        Some(Question { id, text: question_for(group, w)? })
+        let fields = group.iter().flat_map(|finding| finding.waits_for()).collect_vec();
+        Some(Question { id, text: question_for(group, w)?, fields })
     };
-    let named = |(name, text): (&str, Option<Phrase>)| Some(Question { id: format!("question/{name}"), text: text? });
+    let named = |(name, text): (&str, Option<Phrase>)| {
+        Some(Question { id: format!("question/{name}"), text: text?, fields: Vec::new() })
+    };
     let mut all = Vec::from_iter(named(("hot-partition", hot_partition(w, listed))));
     all.extend(of_data.iter().filter_map(of_rule));
     let disks = sizing(w).rows.iter().filter(|row| row.resource == Resource::Disk && !is_row_dismissed(w, row));

@@ -96,6 +96,20 @@ impl<'a> Entry<'a> {
         }
     }
 
+    /// Its headline in plain text: that of the author, else the calculated one, else the beginning of its text.
+    pub fn title(&self, w: &System<'_>) -> String {
+        let (id, own) = self.own.unzip();
+        match (own.and_then(|own| own.headline.as_deref()), self.calculated, own.and_then(|own| own.text.as_deref())) {
+            (Some(headline), ..) => filled(w, headline, false),
+            (None, Some(risk), _) => format!("{}.", crate::text::capital(&risk.headline(w).replace('`', ""))),
+            (None, None, Some(text)) => crate::text::clip::clip(&filled(w, text, false), 120),
+            (None, None, None) => match self.checks.first() {
+                Some(check) => check.text.clone(),
+                None => id.map(|id| id.to_string()).unwrap_or_default(),
+            },
+        }
+    }
+
     /// Whether it is the risk of exceeding a limit.
     pub fn is_about(&self, limit: &Limit) -> bool {
         let Some(row) = &limit.row else { return self.checks.iter().any(|check| check.at == limit.at) };

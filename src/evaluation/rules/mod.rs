@@ -61,7 +61,7 @@ pub use fix::{Fix, Touches};
 pub(crate) use flows::{VIOLATED, fixes_of_repairs, violations};
 pub(crate) use limits::{BROKEN_CHECK, BROKEN_WITH_CHANGES};
 pub(crate) use meta::AT_ODDS;
-pub(crate) use overload::TAKES_ALL_THREADS;
+pub(crate) use overload::{PLANNED, TAKES_ALL_THREADS};
 pub(crate) use promises::{MISSED, STOPPED, UNSERVED};
 pub(crate) use rollout::{INCOMPLETE_MOVE, LATE_MOVE, UNSAFE_ROLLBACK};
 pub(crate) use shortages::{LONG_BACKLOG, SLOW_RECOVERY, TOO_SMALL};

@@ -70,9 +70,11 @@ fn moot(w: &System<'_>, at: &FieldRef) -> bool {
             is_write && d.operations().any(|o| o.reads() && o.stated().consistency().is_some())
         }),
         ("dataset", "rpo" | "rto") => w.cache(id).is_some() && w.dataset(id).is_some_and(|d| d.is_cache()),
-        ("risk", "text") => {
-            w.stated().risk().get(id).is_some_and(|own| own.headline.is_some() || own.findings.is_some())
-        }
+        ("risk", "text") => w
+            .stated()
+            .risk()
+            .get(id)
+            .is_some_and(|own| own.headline.is_some() || own.findings.is_some() || own.checks.is_some()),
         // The checks of a risk show whether it needs a decision.
         ("risk", "mitigation") => {
             at.id.is_some_and(|id| w.written().has_decided(id))

@@ -29,7 +29,7 @@ pub enum Edit {
     Append { path: String, value: Value },
     /// Gives an entity another id; every reference to it follows.
     Rename { path: String, to: String },
-    /// Puts an entity (back) at a place among its kind; only used to undo a removal.
+    /// Puts an entity at a place among its kind: one that is moved, or one whose removal is undone.
     Place { path: String, value: Value, index: usize },
 }
 

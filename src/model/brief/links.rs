@@ -233,6 +233,13 @@ pub(crate) fn without(brief: &Brief, path: &str) -> Vec<Edit> {
                     rows.push(at.split('.').next().unwrap_or_default().to_owned());
                     continue;
                 }
+                let id = path.rsplit('.').next().unwrap_or(path);
+                if let Some(kept) =
+                    value.as_str().and_then(|text| super::worksheet::without_part(brief, &at, text, [PROBE, id]))
+                {
+                    out.extend(kept);
+                    continue;
+                }
                 let left = match value {
                     Value::Array(list) => {
                         let keep: Vec<Value> =

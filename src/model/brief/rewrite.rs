@@ -38,6 +38,7 @@ pub(crate) fn rewrite_filed(text: &str, edits: &[Edit]) -> Result<String, Error>
     for edit in implied.iter().chain(edits) {
         let older = older(&doc, needed(edit)).then(|| doc.to_string());
         match edit {
+            Edit::Place { path, index, .. } if moved(&mut doc, path, *index) => {}
             Edit::Set { path, value } | Edit::Place { path, value, .. } => set(&mut doc, path, value)?,
             Edit::Unset { path } => unset(doc.as_table_mut(), &Path::parse(path)?.0),
             Edit::Append { path, value } => append(&mut doc, path, value)?,
@@ -58,6 +59,26 @@ pub(crate) fn rewrite_filed(text: &str, edits: &[Edit]) -> Result<String, Error>
     }
     super::order::settle(&mut doc);
     Ok(comments::restore(text, doc.to_string(), &|path| renamed(path, edits)))
+}
+
+/// Moves an entity that the text has to another place among its kind, with its comments. False if it has none.
+fn moved(doc: &mut DocumentMut, path: &str, index: usize) -> bool {
+    let Some((kind, id)) = path.split_once('.') else { return false };
+    let Some(all) = doc.get_mut(kind).filter(|all| all.get(id).is_some()) else { return false };
+    let mut order = all.as_table_like().iter().flat_map(|all| all.iter()).map(|(key, _)| key.to_owned()).collect_vec();
+    order.retain(|key| key != id);
+    order.insert(index.min(order.len()), id.to_owned());
+    let place = |key: &toml_edit::Key| order.iter().position(|own| own == key.get());
+    if let Some(inline) = all.as_inline_table_mut() {
+        inline.sort_values_by(|a, _, b, _| place(a).cmp(&place(b)));
+    } else if let Some(tables) = all.as_table_mut() {
+        let positions = tables.iter().filter_map(|(_, own)| Some(own.as_table()?.position())).collect_vec();
+        tables.sort_values_by(|a, _, b, _| place(a).cmp(&place(b)));
+        for (own, position) in tables.iter_mut().filter_map(|(_, own)| own.as_table_mut()).zip(positions) {
+            own.set_position(position);
+        }
+    }
+    true
 }
 
 /// Writes `zones = ["a", "b"]` in the place of tables that hold nothing but a name.

@@ -44,6 +44,11 @@ impl Field {
         &self.text
     }
 
+    /// In bytes.
+    pub(crate) fn cursor(&self) -> usize {
+        self.cursor
+    }
+
     /// Replaces the text and the cursor, which is a byte offset, with the result of `change`. False if there is none.
     pub(crate) fn rewrite(&mut self, change: impl FnOnce(usize) -> Option<(String, usize)>) -> bool {
         let Some((text, cursor)) = change(self.cursor).filter(|(text, at)| text.is_char_boundary(*at)) else {

@@ -45,7 +45,9 @@ pub fn go_to(app: &mut App, words: &str) {
     let mut passed = Vec::new();
     while let Some(text) = question(app).filter(|_| passed.len() < 500) {
         if text.contains(words) {
-            return assert!(words_at(app, 80, 24).contains(words), "{words} is out of sight:\n{}", shown(app, 80, 24));
+            // The line of a risk has its number without the word.
+            let seen = words.strip_prefix("Risk ").unwrap_or(words);
+            return assert!(words_at(app, 80, 24).contains(seen), "{words} is out of sight:\n{}", shown(app, 80, 24));
         }
         passed.push(text);
         walk(app, key);

@@ -96,6 +96,7 @@ pub const ANALYTICS: &str = "document called = Product analytics
     writes? = 0%
     instances of collector = 8
     instances of ingester = 6
+    together = 10,000
     replication factor of clickhouse = 2
     insert_quorum = off
     keep an item = 395 days
@@ -109,7 +110,6 @@ pub const ANALYTICS: &str = "document called = Product analytics
     largest key = 20%
     keep a message = 3 days
     large is a message = 1 kB
-    together = 10,000
     acknowledge a message = after the work
     twice = applied twice
     99% of the messages = 60 s
@@ -247,6 +247,7 @@ fn twenty_parts_keep_the_question_in_sight_and_one_key_fills_a_column() {
 fn the_phases_of_a_change_are_shown_before_they_are_stored_and_can_be_changed() {
     let mut app = begun(CHANGE, "Which parts = api -> mysql\nafter the change = 1 to 4 shards");
     go_to(&mut app, "which phases");
+    walk(&mut app, "<down>");
     let screen = shown(&mut app, 120, 40);
     walk(&mut app, "<cr>");
     let phases = &app.session.doc.brief().phase;
@@ -267,9 +268,7 @@ fn a_value_of_the_target_leaves_that_of_today() {
 
 #[test]
 fn a_risk_is_fixed_or_accepted_on_its_card() {
-    for (text, stored) in
-        [("fix", "retry_budget"), ("The gateway is replaced next month, with its retries", "[[waiver]]")]
-    {
+    for (text, stored) in [("fix", "retry_budget"), ("accept: The gateway is replaced next month", "accepted = ")] {
         let mut app = begun(
             NEW,
             "owns this = sre\nWhich parts = web -> api -> db\nweb try = 3\nweb limit = none\napi try = 3\napi limit = none",

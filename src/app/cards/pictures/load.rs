@@ -7,6 +7,7 @@ use crate::app::cards::{PAGE, places};
 use crate::collect::CollectVec;
 use crate::documents::decision::typeset::spaced;
 use crate::evaluation::numbers::sizing::{Member, Resource, Row, Subject, sizing};
+use crate::evaluation::rules::PLANNED;
 use crate::model::brief::Id;
 use crate::model::system::System;
 use crate::model::system::facts::DatasetView;
@@ -41,7 +42,14 @@ fn gauge(row: &Row, cells: usize) -> [Line; 2] {
         Vec::new()
     };
     let mut words = text(if is_raised { format!("{usual} → {need}") } else { need }, Tone::Plain);
-    words.extend(row.has.into_iter().flat_map(|_| [(format!(" of {has}"), Tone::Plain), verdict(!row.is_exceeded())]));
+    if row.has.is_some() {
+        words.push((format!(" of {has}"), Tone::Plain));
+        // Near its limit, a rule can report what still fits.
+        let is_near = row.is_problem() || row.has.is_some_and(|has| most > PLANNED * has);
+        if row.is_exceeded() || !is_near {
+            words.push(verdict(!row.is_exceeded()));
+        }
+    }
     [bar, words]
 }
 

@@ -3,6 +3,7 @@
 mod calls;
 mod canvas;
 mod goals;
+mod limits;
 mod load;
 mod plans;
 mod replicas;
@@ -15,7 +16,9 @@ use crate::collect::CollectVec;
 use crate::documents::decision::typeset::plain_sentence;
 use crate::evaluation::assessment::Assessment;
 use crate::evaluation::map::{self, Graph, Look};
+use crate::evaluation::numbers::checks::usage_with_changes;
 use crate::evaluation::rules::{FindingSummary, Listed, Severity};
+use crate::model::brief::Id;
 use crate::model::system::System;
 use crate::order::Order;
 
@@ -29,6 +32,11 @@ pub(crate) enum View {
     Backlog,
     Waterfall,
     Time,
+    /// By its place, so that the row which adds a check can show it.
+    Check(usize),
+    /// A built-in one, by its id as a statement.
+    Limit(Id),
+    Scenario(Id),
 }
 
 /// Those of a card that have something to show, the most fitting first. `room` is in cells and lines.
@@ -40,6 +48,7 @@ pub(crate) fn of(facts: &Assessment, id: &CardId, row: Option<&Row>, room: (usiz
         facts.system()
     };
     let path = row.map_or("", |row| &row.path);
+    let view = row.and_then(|row| row.view);
     let of_store = |id| {
         let own = w.dataset(id).map(|d| {
             let loss = [replicas::quorums(&d, cells), replicas::failover(&d, cells)]
@@ -78,14 +87,16 @@ pub(crate) fn of(facts: &Assessment, id: &CardId, row: Option<&Row>, room: (usiz
                 calls::callee(w, path).and_then(|store| load::capacity(w, store, "max_connections", cells)),
             ),
         ],
-        Subject::Risks => vec![(None, plans::failures(w, cells))],
+        Subject::Limits => vec![(view, limits::of(w, view, cells)), (None, limits::all(w, cells))],
+        Subject::Risks => vec![(view, limits::of(w, view, cells)), (None, plans::failures(w, cells))],
+        Subject::Statements => return Vec::new(),
         Subject::Rollout => vec![(None, plans::phases(w, path, cells))],
         Subject::Export => vec![(None, plans::summary(facts, cells))],
         Subject::Fields(_) if !path.is_empty() => return of(facts, &CardId::of_path(facts.brief(), path), row, room),
         Subject::Transaction(own) => vec![(None, transaction::crashes(w, *own))],
         Subject::Fields(_) => Vec::new(),
     };
-    all.order_by_key(|(view, _)| *view != row.and_then(|row| row.view));
+    all.order_by_key(|(own, _)| *own != view);
     let mut all: Vec<Picture> = all.into_iter().filter_map(|(_, picture)| picture).collect_vec();
     let left = room.1.saturating_sub(all.iter().map(|picture| picture.lines.len() + 1).sum());
     if id.subject != Subject::System && (all.is_empty() || left > 6) && facts.is_small() {
@@ -106,11 +117,19 @@ fn the_map(w: &System<'_>, marked: &str, room: (usize, usize)) -> Option<Picture
 /// The headline of the worst proven finding about the parts of a card.
 pub(crate) fn worst_risk(facts: &Assessment, id: &CardId) -> Option<(Severity, String)> {
     let is_own = |finding: &&FindingSummary| match id.subject {
-        Subject::Risks | Subject::Export => false,
+        Subject::Limits | Subject::Risks | Subject::Export | Subject::Statements => false,
         Subject::Fields(_) => true,
         _ => finding.at.iter().take(4).any(|at| CardId::of_path(facts.brief(), &at.to_string()).subject == id.subject),
     };
     let worst = facts.keys.open.iter().filter(|finding| finding.grade().is_proven()).take(super::PAGE).find(is_own)?;
     let w = facts.system();
     Some((worst.severity, plain_sentence(&w, worst.rule.headline_for(&worst.at, &w))))
+}
+
+/// The result of the check that a row belongs to, in one line.
+pub(crate) fn result_of(facts: &Assessment, row: &Row) -> Option<String> {
+    let Some(View::Check(place)) = row.view else { return None };
+    let check = facts.worksheet().checks.get(place)?;
+    let effect = usage_with_changes(&facts.system(), Some(check), None).map(|effect| format!("; {effect}"));
+    Some(format!("{}: {}{}", check.text, check.worst.as_ref()?.comparison(), effect.unwrap_or_default()))
 }

@@ -4,8 +4,8 @@ use super::canvas::{Bar, Line, Picture, Tone, bars, table, text, time, wrapped};
 use crate::app::cards::Time;
 use crate::collect::CollectVec;
 use crate::documents::decision::typeset::{plain_sentence, spaced};
+use crate::evaluation::assessment::ranking::entries;
 use crate::evaluation::assessment::{Assessment, failures};
-use crate::evaluation::rules::Severity;
 use crate::evaluation::rules::course::Summary;
 use crate::model::brief::Id;
 use crate::model::brief::states::Timeline;
@@ -89,19 +89,24 @@ pub(super) fn failures(w: &System<'_>, cells: usize) -> Option<Picture> {
 
 pub(super) fn summary(facts: &Assessment, cells: usize) -> Option<Picture> {
     let (w, mut lines) = (facts.system(), Vec::new());
-    for risk in facts.open_risks() {
-        let number = risk.number;
-        let tone = if risk.lead().severity == Severity::Error { Tone::Error } else { Tone::Warn };
-        let fix =
-            risk.fix.iter().map(|fix| plain_sentence(&w, crate::text::phrase!("fix: {}", risk.words_of(fix).action)));
+    let entries = entries(&w, facts.open_risks());
+    for entry in &entries {
+        let number = entry.number;
+        let tone = if entry.is_error() { Tone::Error } else { Tone::Warn };
+        let mut decision = entry.decision_lines(&w).iter().map(|line| capital(line)).collect_vec();
+        if let Some(risk) = entry.calculated
+            && let Some(fix) = &risk.fix
+        {
+            decision.push(plain_sentence(&w, phrase!("fix: {}", risk.words_of(fix).action)));
+        }
         let room = cells.saturating_sub(3);
-        let own = wrapped(&plain_sentence(&w, risk.title(&w)), tone, room)
+        let own = wrapped(&entry.title(&w), tone, room)
             .into_iter()
-            .chain(fix.flat_map(|fix| wrapped(&fix, Tone::Muted, room)));
+            .chain(decision.iter().flat_map(|line| wrapped(line, Tone::Muted, room)));
         lines.extend(own.enumerate().map(|(place, line)| {
             [text(if place == 0 { format!("{number}. ") } else { "   ".to_owned() }, tone), line].concat()
         }));
     }
-    let title = capital(&format!("{} in the document", crate::text::count(facts.open_risks().len(), "risk")));
+    let title = capital(&format!("{} in the document", crate::text::count(entries.len(), "risk")));
     (!lines.is_empty()).then(|| Picture::new(title, lines))
 }

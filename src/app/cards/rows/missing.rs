@@ -24,6 +24,21 @@ pub(in crate::app::cards) fn add(rows: &mut Vec<Row>, b: &Brief, facts: &Assessm
     }
 }
 
+/// Takes the rows out of "More" that an open point waits for.
+pub(in crate::app::cards) fn show_awaited(rows: &mut [Row], facts: &Assessment) {
+    if rows.iter().all(|row| row.rank != Rank::More) {
+        return;
+    }
+    // A simulation can end at any time, and must not change the card between two keys.
+    let open = facts.keys.open.iter().filter(|key| !key.rule.topic.is_simulated());
+    let awaited: foldhash::HashSet<String> = open.flat_map(|key| &key.waits_for).map(ToString::to_string).collect();
+    for row in rows.iter_mut().filter(|row| row.rank == Rank::More && !row.is_proposal) {
+        if row.owns.iter().chain([&row.path]).any(|path| awaited.contains(path)) {
+            row.rank = Rank::Shown;
+        }
+    }
+}
+
 /// Those that have their answer, and therefore stay on the card.
 fn stated(b: &Brief, subject: &Subject) -> Vec<String> {
     let mut all = match subject {
@@ -65,10 +80,7 @@ pub(super) fn rows_for(b: &Brief, facts: &Assessment, paths: &[String]) -> Vec<R
 }
 
 fn of_field(b: &Brief, path: &str) -> Row {
-    of_step(b, fields::step_for(b, path), path)
-}
-
-pub(super) fn of_step(b: &Brief, step: crate::evaluation::questions::Step, path: &str) -> Row {
+    let step = fields::step_for(b, path);
     let listed = step.options().filter(|option| option.label != fields::UNKNOWN && option.skip.is_none());
     let options = listed.map(|option| (option.label, option.description.trim_end_matches('.'))).collect_vec();
     let label = step.chosen(&Known::new(b)).first().filter(|_| b.has(path)).map(|label| (*label).to_owned());

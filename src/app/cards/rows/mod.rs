@@ -2,9 +2,12 @@
 
 pub(super) mod calls;
 pub(super) mod coordination;
+mod dismissals;
 pub(super) mod goals;
+mod limits;
 mod losses;
 pub(super) mod missing;
+mod openings;
 mod product;
 mod proposals;
 mod queues;
@@ -13,6 +16,7 @@ mod requests;
 pub(super) mod risks;
 mod rollout;
 mod services;
+mod sets;
 mod shard_key;
 mod stores;
 mod system;
@@ -61,12 +65,19 @@ fn declared(brief: &Brief, facts: &Assessment, subject: &Subject, time: Time) ->
         Subject::Lock(id) => coordination::lock(&state, *id),
         Subject::Transaction(id) => coordination::transaction(&state, *id),
         Subject::Calls(page) => calls::rows(&w, *page),
+        Subject::Limits => limits::rows(&w, facts.today()),
+        Subject::Statements => dismissals::rows(facts),
         Subject::Risks => risks::own_words(&state),
         Subject::Rollout => rollout::rows(&state),
         Subject::Export => Vec::new(),
         Subject::Fields(paths) => return missing::rows_for(brief, facts, paths),
     };
-    rows.iter_mut().filter(|row| row.time == Time::Today).for_each(|row| row.time = time);
+    for row in &mut rows {
+        if row.time == Time::Today {
+            row.time = time;
+        }
+        row.show_formula(&state);
+    }
     rows
 }
 

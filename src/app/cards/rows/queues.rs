@@ -122,6 +122,25 @@ fn enqueues(w: &System<'_>, id: Id) -> Vec<Row> {
     .collect_vec()
 }
 
+/// The first queue of a service that only takes messages. The table of services asks for its batch.
+pub(super) fn batched_by(w: &System<'_>, service: Id) -> Option<Id> {
+    if !w.service(&service)?.only_consumes() {
+        return None;
+    }
+    let mut all = w.written().queue.iter().filter(|(_, own)| own.kind != Some(QueueKind::InMemory));
+    all.find(|(_, own)| own.on.as_deref() == Some(&service)).map(|(id, _)| *id)
+}
+
+pub(super) fn batch(b: &Brief, id: Id) -> Row {
+    let consumer = b.queue.get(&id).and_then(|queue| queue.on.as_deref()).unwrap_or("its consumer");
+    Row::field(
+        b,
+        format!("queue.{id}.batch"),
+        "Batch",
+        format!("How many messages of {id} does {consumer} process together?"),
+    )
+}
+
 fn of_consumer(w: &System<'_>, id: Id, is_log: bool) -> Vec<Row> {
     let b = w.written();
     let Some(queue) = b.queue.get(&id) else { return Vec::new() };
@@ -139,7 +158,6 @@ fn of_consumer(w: &System<'_>, id: Id, is_log: bool) -> Vec<Row> {
             .or("early, before, at most once, auto ack"),
     ];
     let mut rows = vec![
-        field("batch", "Batch", format!("How many messages of {id} does {consumer} process together?")).when(is_log),
         field("delivery", "Acknowledges", format!("When does {consumer} acknowledge a message of {id}?"))
             .choosing(b, moments)
             .decisive(),
@@ -159,7 +177,13 @@ fn of_consumer(w: &System<'_>, id: Id, is_log: bool) -> Vec<Row> {
             format!("After which time does {id} deliver an unacknowledged message again?"),
         )
         .expecting("a duration, such as 30 s")
-        .when(repeats && hides),
+        .ranked(if repeats && hides {
+            Rank::Main
+        } else if repeats && !is_log {
+            Rank::Shown
+        } else {
+            Rank::More
+        }),
         field("max_receives", "Deliveries", format!("How often does {id} deliver a message that keeps failing?"))
             .offers(&[
                 ("1", "No retry"),
@@ -174,6 +198,19 @@ fn of_consumer(w: &System<'_>, id: Id, is_log: bool) -> Vec<Row> {
             .words(b, &[("yes", "true", "In a dead-letter queue"), ("no", "false", "It is dropped")])
             .when(is_limited),
     ];
+    let first = queue.on.as_ref().and_then(|consumer| batched_by(w, consumer.id));
+    if first != Some(id) {
+        rows.insert(0, batch(b, id).ranked(if is_log { Rank::Main } else { Rank::Shown }));
+    }
+    if let Some(on) = &queue.on
+        && b.service.contains_key(&on.id)
+        && b.queue.iter().find(|(_, own)| own.on == queue.on).is_some_and(|own| *own.0 == id)
+    {
+        let question = format!("After which time is a job of {consumer} stopped?");
+        let row = Row::field(b, format!("service.{consumer}.time_limit"), "Time limit", question);
+        let place = rows.iter().position(|row| row.path.ends_with(".visibility")).map_or(0, |place| place + 1);
+        rows.insert(place, row.ranked(if queue.visibility.is_some() { Rank::Shown } else { Rank::More }));
+    }
     // An objective belongs to a workload, so its first queue asks for it.
     let workload = stores::main_workload(w, id);
     let is_first = b.queue.keys().find(|other| stores::main_workload(w, **other) == workload) == Some(&id);

@@ -62,6 +62,7 @@ fn setting(d: &DatasetView<'_>, setting: &'static Setting, queue: Id) -> Row {
     let used: Vec<usize> = places::replicas(b, id).into_iter().flatten().filter(|count| *count > 0).collect_vec();
     let home = used.first().copied();
     let choice = |own: &SettingValue| Choice {
+        asks: None,
         label: own.label.clone(),
         effect: own.effect.clone(),
         aliases: own.aliases.clone(),

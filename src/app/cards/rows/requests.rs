@@ -19,7 +19,7 @@ pub(super) fn rows(w: &System<'_>) -> Vec<Row> {
     let mut calls: Vec<Id> = b.call.keys().copied().filter(|_| b.workload.len() > 1).collect_vec();
     calls.order_by_cached_key(|call| lookup(b, *call).is_some());
     let branches = calls.into_iter().filter_map(|call| branch(w, call));
-    named.chain(branches.take(PAGE).map(|row| row.when(has_kinds))).collect_vec()
+    named.chain(branches.take(PAGE).map(|row| if has_kinds { row } else { row.ranked(Rank::Shown) })).collect_vec()
 }
 
 fn kinds(b: &Brief, entry: Id) -> Row {

@@ -3,8 +3,8 @@
 use super::prelude::*;
 use super::proposals::PROPOSED;
 use super::system::set_names;
-use crate::evaluation::questions;
 use crate::evaluation::questions::Missing;
+use crate::evaluation::questions::free_text::own_phases;
 use crate::evaluation::{assessment, plan};
 use crate::model::brief::PhaseKind;
 use crate::model::brief::states::Timeline;
@@ -55,13 +55,8 @@ fn order(b: &Brief, now: Vec<Id>, is_planned: bool) -> Row {
             }
             return draft.apply(proposal.edits);
         }
-        if let Some(phases) = questions::find("Q78").filter(|_| !is_planned && draft.brief.is_of_change()) {
+        if !is_planned && draft.brief.is_of_change() {
             // The column "Step" shows which step of a move each name was read as.
-            let step = questions::Step::main(
-                &questions::Known::new(&draft.brief),
-                phases,
-                questions::names::Names::first(&draft.brief),
-            );
             let is_cutover = |name: &str| {
                 ["cutover", "switch", "switchreadsandwrites"].contains(&&*typed::bare(name))
                     && !draft.brief.r#move.is_empty()
@@ -69,7 +64,8 @@ fn order(b: &Brief, now: Vec<Id>, is_planned: bool) -> Row {
             let names = text.split(if text.contains(';') { ';' } else { ',' });
             let names: Vec<&str> =
                 names.map(|name| if is_cutover(name) { "switch reads; switch writes" } else { name }).collect_vec();
-            return draft.answer(&step, &names.join(";"));
+            let phases = own_phases::read(&draft.brief, &names.join(";"))?;
+            return draft.write(phases);
         }
         let differences = Timeline::new(&draft.brief).rows().len();
         let names = set_names(draft, "phase", &now, text)?;
@@ -186,19 +182,25 @@ fn changes(b: &Brief) -> Row {
     )
 }
 
-fn change(b: &Brief, id: Id) -> [Row; 4] {
+fn change(b: &Brief, id: Id) -> Vec<Row> {
     let field = |field: &str, header, question: String| {
         Row::field(b, format!("change.{id}.{field}"), header, question).in_line("changes", &id)
     };
     let owner = typed::stated(b, "brief.owner");
-    [
+    let mut rows = vec![
         field("target", "Where", format!("Which part or file does the change {id} touch?")),
         field("owner", "Owner", format!("Who makes the change {id}?"))
             .offers(&Vec::from_iter(owner.as_deref().map(|owner| (owner, "The owner of the design"))))
             .recommends(owner.as_deref()),
         field("guardrail", "Guardrail", format!("What must not get worse with the change {id}?")),
         field("rollback", "Rollback", format!("How can the change {id} be rolled back?")),
-    ]
+    ];
+    if !b.phase.is_empty() && !b.is_of_change() {
+        let mut phase = field("phase", "Phase", format!("Which phase is the first that needs the change {id}?"));
+        phase.choices.extend(b.phase.keys().map(|name| Choice::new(name.text(), "It waits for the change")));
+        rows.insert(0, phase.expecting("").optional());
+    }
+    rows
 }
 
 /// Adds what the fixes of a rule propose: an experiment or an alert for each tolerated failure.

@@ -44,6 +44,8 @@ fn service(w: &System<'_>, id: Id) -> Vec<Row> {
         field("availability", "Uptime", format!("Which availability does {id} have today?")).more(),
     ];
     rows.splice(4..4, when_busy(w, id));
+    // The time of a batch would be taken for that of one message.
+    rows.splice(2..2, super::queues::batched_by(w, id).map(|queue| super::queues::batch(b, queue)));
     let active =
         [("all", "false", "They share the load"), ("one", "true", "A leader or a singleton; the others stand by")];
     rows.push(

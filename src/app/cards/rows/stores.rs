@@ -226,11 +226,13 @@ fn supply(d: &DatasetView<'_>) -> Vec<Row> {
         field("size", "Size", format!("How much data does {id} hold, without replicas?")).decisive(),
         field("retention", "Retention", format!("How long does {id} keep an item?"))
             .expecting("a duration, such as 90 days")
-            .when(
-                matches!(kind(d), Kind::Analytics | Kind::Search)
-                    || kind(d) == Kind::KeyValue && has("item_bytes")
-                    || kind(d) == Kind::WideColumn && has("replication") && !has("size"),
-            ),
+            .ranked(match kind(d) {
+                Kind::Analytics | Kind::Search => Rank::Main,
+                Kind::KeyValue if has("item_bytes") => Rank::Main,
+                Kind::WideColumn if has("replication") && has("size") => Rank::Shown,
+                Kind::WideColumn if has("replication") => Rank::Main,
+                _ => Rank::More,
+            }),
         field("item_bytes.p50", "Item size", format!("How large is a row or an item of {id}?"))
             .expecting("a size, such as 2 kB")
             .when(is_by_item)

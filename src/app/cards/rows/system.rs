@@ -1,11 +1,11 @@
 //! The first card: the parts of the system, and where they run.
 
+use super::openings;
 use super::prelude::*;
 use crate::app::cards::{PAGE, Time, trigger};
+use crate::evaluation::questions::free_text::afterwards;
 use crate::evaluation::questions::graph::{Graph, Kind, Node};
-use crate::evaluation::questions::names::Names;
 use crate::evaluation::questions::skeleton::{UNTITLED, untouched};
-use crate::evaluation::questions::{self, Known, Step};
 use crate::model::brief::states::Timeline;
 use crate::model::brief::{Trigger, catalogue};
 use crate::model::system::facts::region_of;
@@ -32,7 +32,7 @@ pub(super) fn rows(w: &System<'_>) -> Vec<Row> {
         rows.push(line(&graph).takes("your own parts, without their clients", parts::enter));
         rows.extend(graph.nodes.iter().take(PAGE).filter_map(|node| kind(b, &graph, node)));
     }
-    rows.extend(symptoms(b));
+    rows.extend(openings::symptoms(b));
     rows.extend(places(b));
     rows.push(
         named(b, "lock", "Locks", "Which locks or leases does the system take?")
@@ -41,30 +41,11 @@ pub(super) fn rows(w: &System<'_>) -> Vec<Row> {
     );
     let question = "Which operations must change several parts together?";
     rows.push(named(b, "transaction", "Transactions", question).when(trigger(b) == Some(Trigger::PreTxn)));
-    rows.extend(pattern(b));
+    rows.extend(openings::pattern(b));
     if is_small {
         rows.extend(super::requests::rows(w));
     }
     rows
-}
-
-/// For a brief about an incident or a missed objective. The screen Diagnose goes on from them.
-fn symptoms(b: &Brief) -> Option<Row> {
-    let step = Step::main(&Known::new(b), questions::find("Q04")?, Names::first(b));
-    let is_asked = !matches!(step.state, questions::State::Moot(_));
-    is_asked.then(|| super::missing::of_step(b, step, "brief.incident.symptoms").ranked(Rank::Key))
-}
-
-/// A flow to begin with, for a brief about a lock, a transaction or an idempotency key.
-fn pattern(b: &Brief) -> Option<Row> {
-    let applies = matches!(trigger(b), Some(Trigger::PreLock | Trigger::PreTxn | Trigger::PreIdempotency));
-    let step = Step::main(
-        &Known::new(b),
-        questions::find("Q76").filter(|_| applies && !b.service.is_empty())?,
-        Names::first(b),
-    );
-    let flows = crate::model::brief::links::ids(b, "flow").join(", ");
-    Some(super::missing::of_step(b, step, "flow").showing(Some(flows)).expecting("").owning([]))
 }
 
 fn owner(b: &Brief) -> Row {
@@ -302,8 +283,9 @@ pub(super) fn afterwards(w: &System<'_>) -> Vec<Row> {
 }
 
 fn change_parts(draft: &mut Draft, text: &str) -> Result<(), Error> {
-    if let Some(phrases) = questions::find("Q77").filter(|_| !text.contains(['>', '→'])) {
-        return draft.answer(&Step::main(&Known::new(&draft.brief), phrases, Names::first(&draft.brief)), text);
+    if !text.contains(['>', '→']) {
+        let phrases = afterwards::read(&draft.brief, text)?;
+        return draft.write(phrases);
     }
     let (now, (wanted, outboxes)) = (parts::graph(&draft.brief), parts::read(draft, text)?);
     let phase = Timeline::new(&draft.brief).last_phase();

@@ -1,8 +1,8 @@
 //! Keys of the guide: moving between rows and cards, and answering a row.
 
 use super::Exit;
-use crate::app::cards::{Answer, Row};
-use crate::app::session::dialog::{Dialog, Entry, Pager, Pick, Purpose};
+use crate::app::cards::{Answer, Row, Subject};
+use crate::app::session::dialog::{Confirm, Consequence, Dialog, Entry, Pager, Pick, Purpose};
 use crate::app::session::status::Status;
 use crate::app::session::{Action, Effect, Error, Screen, Session};
 use crate::collect::CollectVec;
@@ -58,7 +58,8 @@ impl Session {
 
     /// Beyond the options of a row, the cursor goes to the line above or below.
     fn move_highlight(&mut self, down: bool) {
-        let can_be_empty = self.cards.row().is_some_and(|row| row.value.is_empty());
+        let can_be_empty =
+            self.cards.row().is_some_and(|row| row.chosen().is_none() && (row.value.is_empty() || row.is_decision));
         match (self.cards.highlight, down) {
             (None, true) if self.choices() > 0 => self.cards.highlight = Some(0),
             (Some(place), true) if place + 1 < self.choices() => self.cards.highlight = Some(place + 1),
@@ -66,9 +67,14 @@ impl Session {
             _ => {
                 let (rows, here) = (&self.cards.card.rows, self.cards.row().filter(|row| row.cell.is_some()));
                 let table = |row: &Row| row.cell.as_ref().map(|(table, _)| *table);
-                let is_in_line =
-                    |row: &Row| here.is_none_or(|here| row.header == here.header || table(row) != table(here));
-                let next = self.shown_rows(down).into_iter().find(|place| is_in_line(&rows[*place]));
+                let mut others = self.shown_rows(down);
+                others.retain(|place| here.is_none_or(|here| rows[*place].cell != here.cell));
+                // The next line of a table may lack this column.
+                let is_in_column = |place: &usize| {
+                    here.is_some_and(|here| rows[*place].header == here.header && table(&rows[*place]) == table(here))
+                        && rows[*place].cell == rows[others[0]].cell
+                };
+                let next = others.iter().copied().find(is_in_column).or(others.first().copied());
                 if let Some(next) = next.or((down && self.cards.row().is_some()).then_some(rows.len())) {
                     self.cards.select(next);
                 }
@@ -134,8 +140,9 @@ impl Session {
 
     fn accept_highlighted(&mut self) -> Vec<Effect> {
         let Some(row) = self.cards.row() else { return self.take_exit() };
-        match self.cards.highlight.map(|place| row.options().get(place).map(|choice| choice.label.clone())) {
-            Some(Some(label)) => return self.reporting(|session| session.submit(&label)),
+        match self.cards.highlight.map(|place| row.options().get(place).cloned()) {
+            Some(Some(choice)) if choice.asks.is_some() => self.open_field(format!("{}: ", choice.label), false),
+            Some(Some(choice)) => return self.reporting(|session| session.submit(&choice.label)),
             Some(None) => self.edit_row(),
             None => self.cards.select(self.cards.visited_from(self.cards.at + 1)),
         }
@@ -164,12 +171,25 @@ impl Session {
 
     /// Answers the row with the cursor, and moves on.
     pub(in crate::app::session) fn submit(&mut self, text: &str) -> Result<Vec<Effect>, Error> {
-        let is_decision = self.cards.row().is_some_and(Row::is_decision);
+        let (is_adder, is_decision) = self.cards.row().map(|row| (row.is_adder, row.is_decision)).unwrap_or_default();
+        let known: foldhash::HashSet<String> = self.cards.card.rows.iter().map(Row::key).collect();
         let effects = self.answer_row(text)?;
-        // The next risk has taken the place of one that is settled.
-        let step = usize::from(!is_decision || effects.is_empty());
-        self.cards.select(self.cards.visited_from(self.cards.at + step));
-        if self.cards.row().is_none() && self.cards.place().is_none() {
+        let is_added = |row: &Row| !known.contains(&row.key()) && row.is_visited();
+        let has_additions = self.cards.card.rows.iter().any(|row| !known.contains(&row.key()));
+        let is_undecided = is_decision
+            && !effects.is_empty()
+            && self.cards.row().is_some_and(|row| row.is_numbered() && row.value.is_empty());
+        let next = if is_adder && has_additions {
+            self.cards.card.rows.iter().position(is_added).unwrap_or(self.cards.at)
+        } else if is_undecided {
+            self.cards.at
+        } else {
+            self.cards.visited_from(self.cards.at + 1)
+        };
+        self.cards.select(next);
+        let is_done =
+            self.cards.row().is_none() || self.cards.card.id.subject == Subject::Statements && !effects.is_empty();
+        if is_done && self.cards.place().is_none() {
             self.leave_guide();
         }
         Ok(effects)
@@ -186,6 +206,11 @@ impl Session {
     }
 
     fn record(&mut self, what: &str, answer: &Answer) -> Result<Vec<Effect>, Error> {
+        if let Some(loss) = &answer.confirmation {
+            let yes = Consequence::Edit { what: what.to_owned(), edits: answer.edits.clone() };
+            self.dialogs.push(Dialog::Confirm(Confirm { title: "Remove it?".to_owned(), text: loss.clone(), yes }));
+            return Ok(Vec::new());
+        }
         let effects = self.change(what, &answer.edits)?;
         self.status = Status::plain(answer.remarks.join(" "));
         self.refresh_card();
@@ -201,7 +226,7 @@ impl Session {
 
     /// Gives the empty rows of the same kind the highlighted value, or else the nearest one from here upwards.
     fn fill_column(&mut self) -> Result<Vec<Effect>, Error> {
-        let Some(here) = self.cards.row().cloned() else { return Ok(Vec::new()) };
+        let Some(here) = self.cards.row().filter(|row| !row.is_listed()).cloned() else { return Ok(Vec::new()) };
         let rows = &self.cards.card.rows;
         let is_alike = |row: &&Row| {
             row.header == here.header && row.cell.as_ref().map(|own| own.0) == here.cell.as_ref().map(|own| own.0)
@@ -215,7 +240,13 @@ impl Session {
             .filter(is_alike)
             .filter(|row| row.key() == here.key() || row.value.is_empty() && (row.is_visited() || !here.is_visited()));
         let (mut all, mut filled) = (
-            Answer { edits: Vec::new(), remarks: Vec::new(), reading: String::new(), brief: self.doc.brief().clone() },
+            Answer {
+                edits: Vec::new(),
+                remarks: Vec::new(),
+                reading: String::new(),
+                confirmation: None,
+                brief: self.doc.brief().clone(),
+            },
             0,
         );
         for row in empty {
@@ -239,7 +270,7 @@ impl Session {
     /// Opens the field with the text that was left in it, or else with the value.
     fn edit_row(&mut self) {
         let Some(row) = self.cards.row() else { return };
-        let value = [&row.value, &row.default].into_iter().find(|text| !text.is_empty() && !row.is_decision());
+        let value = [&row.value, &row.default].into_iter().find(|text| !text.is_empty() && !row.is_decision);
         let text = self.guide.drafts.get(&row.key()).or(value).cloned().unwrap_or_default();
         let is_long = text.is_empty() || text.contains('\n') || text.len() > 200;
         self.open_field(text, is_long && row.takes_paragraphs());
@@ -282,6 +313,14 @@ impl Session {
         effects
     }
 
+    /// The typed formula with the name at `cursor` completed, and the new cursor, both in bytes.
+    pub(crate) fn completed(&self, cursor: usize) -> Option<(String, usize)> {
+        let text = &self.line()?.draft;
+        let found = self.cards.row()?.completions(self.doc.brief(), text, cursor);
+        let (name, _) = found.names.first()?;
+        Some((format!("{}{name}{}", &text[..found.start], text.get(cursor..)?), found.start + name.len()))
+    }
+
     /// The typed line of parts with the next kind for the name at `cursor`, and the new cursor, both in bytes.
     pub(crate) fn next_kind(&self, cursor: usize) -> Option<(String, usize)> {
         let entry = self.line().filter(|_| self.cards.row().is_some_and(|row| row.is_line_of_parts))?;
@@ -309,8 +348,7 @@ impl Session {
             .iter()
             .map(|own| format!("- **{}**: {}.", markdown(&own.label), markdown(&own.effect)))
             .collect_vec();
-        let field =
-            field_at(&row.path).filter(|_| !row.is_decision()).map(|_| format!("In the brief: `{}`.", row.path));
+        let field = field_at(&row.path).filter(|_| !row.is_decision).map(|_| format!("In the brief: `{}`.", row.path));
         let parts =
             [markdown(&row.question), options.join("\n"), markdown(&row.why(&self.facts))].into_iter().chain(field);
         let patterns = row.related().flat_map(|question| crate::evaluation::reference::patterns_for(question.id));

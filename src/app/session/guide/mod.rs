@@ -2,8 +2,12 @@
 
 pub mod ask;
 mod input;
+mod layout;
 mod listing;
 pub mod prefetch;
+#[cfg(test)]
+mod tests;
+mod trial;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -14,6 +18,8 @@ use super::{Screen, Session};
 use crate::app::cards::{self, Card, CardId, Rank, Row, Step, Subject};
 use crate::collect::CollectVec;
 use crate::evaluation::assessment::Assessment;
+use layout::Layout;
+use trial::Trial;
 
 /// The card on screen and the cursor on it.
 #[derive(Debug, Default)]
@@ -32,21 +38,10 @@ pub(crate) struct Cards {
     pub trial: Option<Trial>,
     /// The screen that opened this card, and the card that was shown before.
     origin: Option<(Screen, CardId)>,
+    /// The order of the rows on each card that was shown.
+    layouts: Vec<(CardId, Layout)>,
     /// The state of the session that the rows are from.
     state: Option<u64>,
-}
-
-/// The highlighted or typed answer, before it is accepted.
-#[derive(Debug)]
-pub(crate) struct Trial {
-    text: String,
-    pub facts: Arc<Assessment>,
-    /// The card with the table that it adds.
-    pub card: Option<Card>,
-    /// Its effects that no row shows, or why it cannot be taken.
-    pub remark: String,
-    /// How the typed text is read, where the value would not show it.
-    pub reading: String,
 }
 
 /// A choice behind the last row.
@@ -96,12 +91,25 @@ impl Cards {
         self.deck.iter().position(|id| *id == self.card.id)
     }
 
-    /// Puts the cursor on a row, and highlights its value or its recommendation.
+    fn layout(&mut self, id: &CardId) -> &mut Layout {
+        let place = self.layouts.iter().position(|(own, _)| own == id).unwrap_or(self.layouts.len());
+        if place == self.layouts.len() {
+            self.layouts.push((id.clone(), Layout::default()));
+        }
+        &mut self.layouts[place].1
+    }
+
+    /// The row below which new ones appear. Under "More", all are in sight already.
+    fn anchor(&self, id: &CardId) -> Option<Row> {
+        if self.shows_more || self.card.id != *id { None } else { self.row().cloned() }
+    }
+
+    /// Puts the cursor on a row, and highlights its value. Enter on an empty row thus stores nothing.
     fn select(&mut self, at: usize) {
         (self.at, self.trial) = (at.min(self.card.rows.len()), None);
         self.highlight = match self.row() {
-            Some(row) if !row.is_decision() => row.chosen().or(row.recommended.filter(|_| row.value.is_empty())),
-            _ => Some(0),
+            Some(row) => row.chosen(),
+            None => Some(0),
         };
     }
 
@@ -124,7 +132,7 @@ impl Session {
         let (place, is_first) = (self.cards.place().unwrap_or(0), self.cards.state.is_none());
         let (before, highlight) = (self.cards.row().map(|row| (row.key(), row.value.clone())), self.cards.highlight);
         self.cards.deck = cards::deck(self.doc.brief());
-        let stays = self.cards.place().is_some() || matches!(self.cards.card.id.subject, Subject::Fields(_));
+        let stays = self.cards.place().is_some() || self.cards.card.id.is_aside();
         let id = if stays { &self.cards.card.id } else { &self.cards.deck[place.min(self.cards.deck.len() - 1)] };
         self.load_card(id.clone());
         let rows = &self.cards.card.rows;
@@ -153,10 +161,13 @@ impl Session {
 
     fn load_card(&mut self, id: CardId) {
         // Decisions and missing answers have to be those of the brief as it is.
-        if self.old && matches!(id.subject, Subject::Risks | Subject::Export | Subject::Fields(_)) {
+        if self.old && (matches!(id.subject, Subject::Risks | Subject::Export) || id.is_aside()) {
             self.set_facts(self.current());
         }
-        self.cards.card = Card::new(self.facts_brief(), &self.facts, id);
+        let mut card = Card::new(self.facts_brief(), &self.facts, id);
+        let anchor = self.cards.anchor(&card.id);
+        self.cards.layout(&card.id).arrange(&mut card.rows, anchor.as_ref());
+        self.cards.card = card;
         self.cards.answered.extend(self.cards.card.has_answer().then(|| self.cards.card.id.step()));
         self.cards.state = Some(self.state);
     }
@@ -169,6 +180,11 @@ impl Session {
     /// Shows a card from its first row on.
     fn show_card(&mut self, id: CardId) {
         self.cards.deck = cards::deck(self.doc.brief());
+        // A list is in the order of its results whenever it is opened.
+        if matches!(id.subject, Subject::Limits | Subject::Risks) || id.is_aside() {
+            *self.cards.layout(&id) = Layout::default();
+        }
+        self.cards.card.rows.clear();
         self.load_card(id);
         self.cards.shows_more = false;
         self.cards.select(self.cards.visited_from(0));
@@ -221,6 +237,18 @@ impl Session {
             self.show_card(CardId::of_path(self.doc.brief(), path));
         }
         self.cards.select(find(&self.cards.card).unwrap_or(self.cards.at));
+    }
+
+    /// Lists the statements of the document, with the cursor on the first one whose words are in sight.
+    pub(crate) fn open_statements(&mut self, in_sight: &str) {
+        self.visit_card(CardId { subject: Subject::Statements, time: cards::Time::Any });
+        let seen = crate::text::slug(in_sight);
+        let seen: BTreeSet<&str> = seen.split('-').collect();
+        let is_in_sight = |row: &Row| {
+            let words = crate::text::slug(&row.title);
+            4 * words.split('-').filter(|word| seen.contains(word)).count() >= 3 * words.split('-').count()
+        };
+        self.cards.select(self.cards.card.rows.iter().position(is_in_sight).unwrap_or(0));
     }
 
     /// Asks for a few fields on one card.
@@ -277,7 +305,10 @@ impl Session {
     }
 
     pub(crate) fn risks(&self) -> usize {
-        if self.beside { self.cards.risks } else { self.facts.open_risks().len() }
+        if !self.beside {
+            self.facts.open_risks();
+        }
+        self.facts.known_risks().unwrap_or(self.cards.risks)
     }
 
     /// Returns whether the number has changed.
@@ -288,52 +319,5 @@ impl Session {
     /// The results whose risks a worker should count.
     pub(crate) fn uncounted(&self) -> Option<Arc<Assessment>> {
         (self.screen == Screen::Guide && self.facts.known_risks().is_none()).then(|| Arc::clone(&self.facts))
-    }
-
-    /// A unit that is half typed leaves the picture as it was. That of a large brief follows Enter.
-    fn try_answer(&mut self) {
-        let Some(row) = self.cards.row().filter(|row| !self.works_beside() && !row.takes_paragraphs()) else { return };
-        let highlighted =
-            self.cards.highlight.and_then(|place| row.options().get(place)).map(|choice| choice.label.as_str());
-        let Some(text) = self.line().map(|entry| entry.draft.trim()).or(highlighted).filter(|text| !text.is_empty())
-        else {
-            self.cards.trial = None;
-            return;
-        };
-        if self.cards.trial.as_ref().is_some_and(|trial| trial.text == text) {
-            return;
-        }
-        match row.answer(self.doc.brief(), text) {
-            Ok(answer) if !answer.edits.is_empty() => {
-                let facts = Arc::new(self.assess(Arc::new(answer.brief)));
-                let card = row.adds_rows.then(|| Card::new(facts.brief(), &facts, self.cards.card.id.clone()));
-                let unseen = card.as_ref().filter(|_| row.is_proposal).and_then(|card| card.without_row(&answer.edits));
-                let remarks = answer.remarks.into_iter().filter(|_| row.is_proposal).chain(unseen);
-                self.cards.trial = Some(Trial {
-                    text: text.to_owned(),
-                    facts,
-                    card,
-                    remark: remarks.collect_vec().join(" "),
-                    reading: answer.reading,
-                });
-            }
-            Err(_) if self.line().is_some() => {
-                let adds_unit =
-                    |trial: &Trial| text.strip_prefix(&trial.text).is_some_and(|rest| !rest.contains(char::is_numeric));
-                let stays = self.cards.trial.as_ref().is_some_and(adds_unit);
-                self.cards.trial.take_if(|_| !stays);
-            }
-            Err(why) => {
-                let (facts, remark) = (Arc::clone(&self.facts), crate::text::capital(&why.to_string()));
-                self.cards.trial =
-                    Some(Trial { text: text.to_owned(), facts, card: None, remark, reading: String::new() });
-            }
-            Ok(_) => self.cards.trial = None,
-        }
-    }
-
-    /// The results of the trial, if the brief has just become that one.
-    pub(super) fn tried_results(&mut self) -> Option<Arc<Assessment>> {
-        self.cards.trial.take().map(|trial| trial.facts).filter(|facts| facts.brief() == self.doc.brief())
     }
 }

@@ -3,6 +3,7 @@
 use super::{Page, line, paragraphs};
 use crate::collect::CollectVec;
 use crate::documents::decision::prose::{capital, count, counted};
+use crate::documents::decision::typeset::verdict_in_words;
 use crate::documents::export::blocks::stated;
 use crate::documents::export::escape::{code, markdown};
 use crate::evaluation::assessment::open_questions::open_questions;
@@ -30,16 +31,7 @@ pub(in crate::documents::export) fn recommendation(p: &Page<'_>) -> String {
 
 fn calculated(p: &Page<'_>) -> String {
     let accepted = p.design.report.waived.iter().filter(|(finding, _)| finding.grade().is_proven()).count();
-    let further = if p.entries().is_empty() { "" } else { "further " };
     match readiness(p.system().written(), p.entries(), p.limits(), p.design.promises()) {
-        Readiness::Undecided { risks, has_error } => {
-            let need = format!("{} {} a decision.", count(risks as u64), agree(risks, "risk needs", "risks need"));
-            if has_error { format!("**Not ready: {need}**") } else { format!("**{}**", capital(&need)) }
-        }
-        Readiness::Decided => "**Each risk has a decision.**".to_owned(),
-        Readiness::NotDescribed => {
-            format!("**No system is described yet.** {} asks for it.", code(&format!("dsbench ask {}", p.source)))
-        }
         Readiness::Sound | Readiness::NoRiskFound if accepted > 0 => {
             format!(
                 "**No risk needs a decision; {} {} accepted.**",
@@ -47,8 +39,11 @@ fn calculated(p: &Page<'_>) -> String {
                 agree(accepted, "is", "are")
             )
         }
-        Readiness::Sound => format!("**Ready for approval: no {further}risk was found in the stated values.**"),
-        Readiness::NoRiskFound => format!("**No {further}risk was found in the stated values.**"),
+        Readiness::NotDescribed => {
+            let command = code(&format!("dsbench ask {}", p.source));
+            format!("**{}** {command} asks for it.", verdict_in_words(Readiness::NotDescribed, false))
+        }
+        other => format!("**{}**", verdict_in_words(other, !p.entries().is_empty())),
     }
 }
 

@@ -152,6 +152,18 @@ fn sides(setting: &Setting<'_>, test: &Test, query: &Query, units: &Units<'_>) -
 
 /// Each value of the author behind its arithmetic, in the order of the file; `None` for one that is not known.
 pub(crate) fn values_at_peak(w: &System<'_>) -> Vec<Option<String>> {
+    at_peak(w).iter().map(|answer| answer.as_ref().map(Answer::in_full)).collect_vec()
+}
+
+/// The same without the arithmetic.
+pub(crate) fn results_at_peak(w: &System<'_>) -> Vec<Option<String>> {
+    at_peak(w).into_iter().map(|answer| Some(answer?.shown)).collect_vec()
+}
+
+fn at_peak(w: &System<'_>) -> Vec<Option<Answer>> {
+    if w.written().values.is_empty() {
+        return Vec::new();
+    }
     let setting = Setting::new(w, &w.written().values, &Scenario::peak());
     let facts = Facts::new(&setting, 0);
     let mut calculation = Calculation::new(&facts);
@@ -164,7 +176,7 @@ pub(crate) fn values_at_peak(w: &System<'_>) -> Vec<Option<String>> {
             };
             let unit = fitting(units.of_name(name), &quantity);
             let arithmetic = calculation.arithmetic(formula, &|value| unit.show(value), &|name| units.of_name(name));
-            all.push(Some(Answer { shown: unit.show(&quantity), quantity, arithmetic }.in_full()));
+            all.push(Some(Answer { shown: unit.show(&quantity), quantity, arithmetic }));
         }
         all
     })

@@ -18,6 +18,7 @@ pub(crate) use facts::RateKind;
 pub(crate) use units::{HIGHEST_SHOWN, percent};
 
 use super::prelude::*;
+use super::sizing;
 use scenario::Scenario;
 
 /// The heading of these numbers in lists.
@@ -51,6 +52,32 @@ pub(crate) fn with_changes<'a>(w: &'a System<'_>) -> Option<&'a Worksheet> {
         Some(Worksheet::new(&System::new(&w.written().with_sets(&sets).ok()?), w))
     });
     changed.as_ref()
+}
+
+/// The highest use of a limit as it is stated, and with all changes.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Effect {
+    pub before: f64,
+    pub after: f64,
+}
+
+impl std::fmt::Display for Effect {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{} → {}", percent(self.before), percent(self.after))
+    }
+}
+
+/// That of a check, or else of a built-in limit. `None` unless the changes move it.
+pub(crate) fn usage_with_changes(w: &System<'_>, check: Option<&Check>, row: Option<&sizing::Row>) -> Option<Effect> {
+    let highest = |sheet: &Worksheet| match (check, row) {
+        (Some(check), _) => Some(sheet.check(check.at.name())?.worst.as_ref()?.outcome.usage),
+        (None, row) => {
+            let row = row?;
+            sheet.built_in.iter().filter(|own| own.is_required && own.is_of(row)).map(|own| own.usage).reduce(f64::max)
+        }
+    };
+    let effect = Effect { after: highest(with_changes(w)?)?, before: highest(worksheet(w))? };
+    if percent(effect.before) == percent(effect.after) { None } else { Some(effect) }
 }
 
 /// Whether a check that is broken holds with all changes, and the set of one change lowers its use in its worst scenario.

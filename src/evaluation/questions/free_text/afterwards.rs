@@ -1,13 +1,13 @@
 //! The target of a change in words: a new line of parts, and phrases for stores, counts and regions.
 
+use super::Reading;
 use super::services::{self, GraphWriter};
-use super::{Reading, Subject};
 use crate::collect::CollectVec;
 use crate::evaluation::questions::entry::id;
-use crate::evaluation::questions::facts::ids;
+use crate::evaluation::questions::facts::{Known, ids};
 use crate::evaluation::questions::graph::{Edge, Kind};
 use crate::model::brief::states::Timeline;
-use crate::model::brief::{Edit, Error, StoreProduct, Value, with_edits};
+use crate::model::brief::{Brief, Edit, Error, StoreProduct, Value, with_edits};
 use crate::model::system::hazards::is_record;
 use crate::text::join;
 
@@ -28,17 +28,20 @@ struct Target<'a> {
     phase: &'static str,
 }
 
-pub(super) fn afterwards(at: &Subject) -> Result<Reading, Error> {
-    let work = GraphWriter { known: at.known, brief: at.known.brief.clone(), out: Reading::default() };
-    let mut own = Target { work, phase: Timeline::new(at.known.brief).last_phase() };
+pub(crate) fn read(brief: &Brief, text: &str) -> Result<Reading, Error> {
+    let known = Known::new(brief);
+    let work = GraphWriter { known: &known, brief: brief.clone(), out: Reading::default() };
+    let mut own = Target { work, phase: Timeline::new(brief).last_phase() };
     own.work.create(format!("phase.{}.set", own.phase));
-    let (line, phrases): (Vec<&str>, Vec<&str>) = at.text.split(';').partition(|piece| piece.contains(['>', '→']));
+    let (line, phrases): (Vec<&str>, Vec<&str>) = text.split(';').partition(|piece| piece.contains(['>', '→']));
     if !line.is_empty() {
         own.line(&line.join(";"))?;
     }
-    phrases.into_iter().try_for_each(|phrase| own.phrase(phrase.trim()))?;
+    for phrase in phrases {
+        own.phrase(phrase.trim())?;
+    }
     if Timeline::new(&own.work.brief).alterations.is_empty() {
-        return Err(Error::unexpected(at.text, "something that differs from today"));
+        return Err(Error::unexpected(text, "something that differs from today"));
     }
     Ok(own.work.out)
 }

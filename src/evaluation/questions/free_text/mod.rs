@@ -1,11 +1,11 @@
 //! Parses free text under "Other" into field values, with one parser for each name in `parses`. Does not change the
 //! brief.
 
-mod afterwards;
+pub(crate) mod afterwards;
 mod chain;
 mod form;
 mod lists;
-mod own_phases;
+pub(crate) mod own_phases;
 mod requests;
 pub mod services;
 mod structure;
@@ -129,8 +129,8 @@ pub fn read(known: &Known, step: &Step, text: &str) -> Result<Reading, Error> {
 type Form = (&'static str, fn(&Subject) -> Result<Reading, Error>, fn(&Subject) -> Option<String>);
 
 const FORMS: [Form; 40] = [
-    ("own phases", own_phases::own_phases, own_phases::words),
-    ("afterwards", afterwards::afterwards, |_| None),
+    ("own phases", |at| own_phases::read(at.known.brief, at.text), own_phases::words),
+    ("afterwards", |at| afterwards::read(at.known.brief, at.text), |_| None),
     ("markdown", |at| Ok(at.only(at.field(), at.text)), |at| at.value(at.field())?.as_str().map(Into::into)),
     ("brokers", structure::brokers, |_| None),
     ("trigger", values::trigger, |at| at.stated_text("brief.trigger")),

@@ -5,7 +5,7 @@ use crate::collect::CollectVec;
 use crate::evaluation::questions::entry::id;
 use crate::model::brief::links::without;
 use crate::model::brief::states::{Alteration, Timeline};
-use crate::model::brief::{Error, PhaseKind, Span};
+use crate::model::brief::{Brief, Error, PhaseKind, Span};
 
 const SYNONYMS: [(&str, &str); 7] = [
     ("copy", "backfill"),
@@ -37,11 +37,9 @@ fn kind(name: &str) -> Option<PhaseKind> {
 
 /// They replace the present phases. A difference goes to the phase that names its part; otherwise parts come in the
 /// first phase that creates something and go in the last, and values change with the writes.
-pub(super) fn own_phases(at: &Subject) -> Result<Reading, Error> {
-    let (mut out, mut names, timeline) = (Reading::default(), Vec::new(), Timeline::new(at.known.brief));
-    for piece in
-        at.text.split(if at.text.contains([';', ':']) { ';' } else { ',' }).filter(|own| !own.trim().is_empty())
-    {
+pub(crate) fn read(brief: &Brief, text: &str) -> Result<Reading, Error> {
+    let (mut out, mut names, timeline) = (Reading::default(), Vec::new(), Timeline::new(brief));
+    for piece in text.split(if text.contains([';', ':']) { ';' } else { ',' }).filter(|own| !own.trim().is_empty()) {
         let mut parts = piece.splitn(3, ':').map(str::trim);
         let head = parts.next().unwrap_or_default();
         let timed = timed(head);
@@ -88,7 +86,7 @@ pub(super) fn own_phases(at: &Subject) -> Result<Reading, Error> {
         }
     }
     let [first, .., last] = &names[..] else {
-        return Err(Error::unexpected(at.text, "two or more phases with `;` between them"));
+        return Err(Error::unexpected(text, "two or more phases with `;` between them"));
     };
     let creates = |name: &&String| {
         ["add-", "create", "provision", "set-up", "spin-up", "stand-up"].iter().any(|verb| name.starts_with(verb))

@@ -67,7 +67,7 @@ pub(super) const RULES: &[&Rule] = &[
 ];
 
 /// Highest utilisation at the peak that a fix plans for.
-pub(super) const PLANNED: f64 = 0.7;
+pub(crate) const PLANNED: f64 = 0.7;
 
 /// Whether a call has a circuit breaker.
 fn has_breaker(c: &CallView<'_>) -> bool {

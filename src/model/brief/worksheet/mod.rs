@@ -16,12 +16,13 @@ pub(crate) use fields::{is_formula, takes_formula};
 pub(super) use fields::{keeping_formulas, read_formulas, tracked};
 pub(crate) use mistakes::Validation;
 pub(super) use mistakes::{Located, mistakes};
-pub(crate) use names::{Sheet, Term, number_at};
-pub(super) use renaming::Renaming;
+pub(crate) use names::{Sheet, Term, names_of, number_at};
+pub(super) use renaming::{Renaming, without_part};
 pub(super) use sets::set_entries;
+pub(crate) use templates::unused_name;
 pub(crate) use text::{Query, Subject, Tag, live_texts, placeholders};
-pub(crate) use values::NamedValue;
 pub use values::{CheckTest, Values};
+pub(crate) use values::{NamedValue, UNKNOWN};
 
 use dsbench_arithmetic::Formula;
 

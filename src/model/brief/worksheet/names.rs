@@ -103,7 +103,7 @@ impl<'n> Term<'n> {
     }
 
     /// The field that states it, or usually does.
-    pub(super) fn path(self) -> Option<String> {
+    pub fn path(self) -> Option<String> {
         Some(match self {
             Self::Rate(id) => format!("workload.{id}.rate_peak"),
             Self::MeanRate(id) => format!("workload.{id}.rate_avg"),
@@ -168,6 +168,15 @@ pub(crate) fn number_at(path: &str, value: &Value) -> Option<Quantity> {
     Some(quantity)
 }
 
+/// The names that a formula can use, without the paths of fields.
+pub(crate) fn names_of(brief: &Brief) -> Vec<String> {
+    let mut all = brief.values.iter().map(|(_, value)| value.name.clone()).collect_vec();
+    for (suffix, tables) in SUFFIXES {
+        all.extend(tables.iter().flat_map(|table| brief.ids(table)).map(|id| format!("{id}.{suffix}")));
+    }
+    all
+}
+
 /// The mistake for a name that a brief does not have.
 pub(super) fn unknown(brief: &Brief, name: &str, offset: usize) -> Mistake {
     let mistake = Mistake::new(
@@ -189,10 +198,7 @@ pub(super) fn unknown(brief: &Brief, name: &str, offset: usize) -> Mistake {
         let near = did_you_mean(id, ids.iter().map(String::as_str)).map(|near| format!("; {near}"));
         return mistake.help(format!("the brief has no {table}.{id}{}", near.unwrap_or_default()));
     }
-    let mut all = brief.values.iter().map(|(_, value)| value.name.clone()).collect_vec();
-    for (suffix, tables) in SUFFIXES {
-        all.extend(tables.iter().flat_map(|table| brief.ids(table)).map(|id| format!("{id}.{suffix}")));
-    }
+    let all = names_of(brief);
     let part = name.split('.').next().unwrap_or(name);
     let of_part = all.iter().filter(|known| known.split_once('.').is_some_and(|(id, _)| id == part)).collect_vec();
     if !of_part.is_empty() {

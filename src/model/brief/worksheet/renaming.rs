@@ -4,8 +4,9 @@ use dsbench_arithmetic::{Formula, Test};
 
 use super::names::{Sheet, Term};
 use super::text::{Subject, Tag, is_prose, placeholders};
+use super::{UNKNOWN, Values, unused_name};
 use crate::model::brief::short_forms::below;
-use crate::model::brief::{Brief, Value};
+use crate::model::brief::{Brief, Edit, Value};
 use crate::order::Order;
 
 /// The entity at `path` gets the name `to`.
@@ -80,4 +81,38 @@ impl Renaming<'_> {
         }
         if new == text { None } else { Some(new) }
     }
+}
+
+/// The edits that keep a value or a test whose part is removed: each name of that part becomes a value that is not known.
+/// In `text`, the part is called `probe`. `None` for any other field.
+pub(in crate::model::brief) fn without_part(
+    brief: &Brief,
+    at: &str,
+    text: &str,
+    [probe, id]: [&str; 2],
+) -> Option<Vec<Edit>> {
+    let formula = if Values::is_path(at) {
+        Formula::parse(text).ok()?
+    } else if at.starts_with("check.") {
+        Test::parse(text).ok()?.usage
+    } else {
+        return None;
+    };
+    if formula.as_name().is_some() {
+        return Some(vec![Edit::set(at, UNKNOWN)]);
+    }
+    let new_name = |name: &str| {
+        let field = name.rsplit('.').next()?;
+        if name.contains(probe) {
+            Some(unused_name(brief, &format!("former_{id}_{field}").replace('-', "_")))
+        } else {
+            None
+        }
+    };
+    let mut edits = Vec::new();
+    for name in formula.names().iter().filter_map(|name| new_name(&name.key)) {
+        edits.push(Edit::set(format!("values.{name}"), UNKNOWN));
+    }
+    edits.push(Edit::set(at, formula.renamed(&new_name)));
+    Some(edits)
 }

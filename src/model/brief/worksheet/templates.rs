@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use dsbench_arithmetic::Formula;
+use dsbench_arithmetic::{Calculation, Dimension, Formula, Meaning, Names};
 use serde::{Deserialize, Serialize};
 
 use super::names::{Term, number_at};
@@ -10,7 +10,8 @@ use super::values::UNKNOWN;
 use crate::collect::CollectVec;
 use crate::model::brief::Values;
 use crate::model::brief::reader::did_you_mean;
-use crate::model::brief::{Brief, Edit, Error};
+use crate::model::brief::{Brief, Edit, Error, Service};
+use crate::order::Order;
 use crate::text::join;
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -25,8 +26,39 @@ pub(crate) struct Template {
     pub test: String,
     /// The result of the examples of its questions.
     pub example: Example,
+    /// The kind of part for which it is offered first.
+    #[serde(skip_serializing)]
+    fits: Option<Part>,
+    /// The noun for one term of its sum.
+    #[serde(skip_serializing)]
+    pub term: Option<String>,
     #[serde(rename(deserialize = "question"))]
     pub questions: Vec<Question>,
+}
+
+/// The more telling ones first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Part {
+    Provider,
+    Queue,
+    Lock,
+    Cache,
+    Service,
+    Store,
+}
+
+impl Part {
+    fn is_in(self, brief: &Brief) -> bool {
+        match self {
+            Self::Provider => brief.service.values().any(Service::is_external),
+            Self::Queue => !brief.queue.is_empty(),
+            Self::Lock => !brief.lock.is_empty(),
+            Self::Cache => !brief.cache.is_empty(),
+            Self::Service => !brief.service.is_empty(),
+            Self::Store => !brief.dataset.is_empty(),
+        }
+    }
 }
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -66,7 +98,27 @@ pub(crate) static TEMPLATES: LazyLock<Vec<Template>> = LazyLock::new(|| {
     files.into_iter().filter_map(read).collect_vec()
 });
 
+/// No name has a value.
+struct NoNames;
+
+impl Names for NoNames {
+    fn meaning(&self, _: &str) -> Meaning<'_> {
+        Meaning::Missing
+    }
+}
+
 impl Question {
+    /// The unit of its answers, if all its examples have the same.
+    pub fn dimension(&self) -> Option<Dimension> {
+        let of = |text: &String| Calculation::new(&NoNames).value(&Formula::parse(text).ok()?).ok()?.dimension;
+        let first = of(self.example.first()?);
+        if self.example.iter().all(|text| of(text) == first) { first } else { None }
+    }
+
+    fn until_answered(&self) -> &str {
+        self.default.as_deref().unwrap_or(UNKNOWN)
+    }
+
     /// The names of a brief that have a stated value and can answer it.
     pub fn candidates(&self, brief: &Brief) -> Vec<String> {
         let Some(pattern) = &self.from else { return Vec::new() };
@@ -103,6 +155,50 @@ pub(crate) struct Filled<'t> {
 impl Template {
     pub fn named(name: &str) -> Option<&'static Self> {
         TEMPLATES.iter().find(|template| template.name.eq_ignore_ascii_case(name))
+    }
+
+    /// Those for the kinds of part that a brief has come first.
+    pub fn by_fit(brief: &Brief) -> Vec<&'static Self> {
+        let mut all = TEMPLATES.iter().collect_vec();
+        all.order_by_key(|template| match template.fits {
+            Some(part) if part.is_in(brief) => (0, Some(part)),
+            None => (1, None),
+            Some(_) => (2, None),
+        });
+        all
+    }
+
+    /// The one that a check is named after.
+    pub fn of_check(id: &str) -> Option<&'static Self> {
+        Self::named(without_number(id, '-'))
+    }
+
+    /// The question that a value is named after.
+    pub fn question_for(&self, value: &str) -> Option<&Question> {
+        self.questions.iter().find(|question| question.name == without_number(value, '_'))
+    }
+
+    /// With a value for each question, which waits for its answer unless it has a default.
+    pub fn unanswered(&self, brief: &Brief) -> Result<Filled<'_>, Error> {
+        let answers = self.questions.iter().map(|own| (own.name.clone(), own.until_answered().to_owned()));
+        self.fill(brief, None, &answers.collect_vec())
+    }
+
+    /// Adds a term to the need of a check, with its own values.
+    pub fn further_term(&self, brief: &Brief, check: &str) -> Result<Filled<'_>, Error> {
+        let test = brief.check.get(check).and_then(|own| own.test.as_ref());
+        let Some((need, limit)) = test.and_then(|test| test.text().split_once("<=")) else {
+            return Err(Error::Syntax("its test has another form now; add the term there".to_owned()));
+        };
+        let mut filled = Filled { check: check.to_owned(), edits: Vec::new(), open: Vec::new() };
+        let mut names = Vec::new();
+        for question in self.questions.iter().filter(|question| question.each) {
+            names.push((question.name.as_str(), filled.name_for(brief, question, question.until_answered())));
+        }
+        let single = self.test_with(1, &|name, _| names.iter().find(|own| own.0 == name).map(|own| own.1.clone()))?;
+        let term = single.split_once(" <= ").unwrap_or_default().0;
+        filled.edits.push(Edit::set(format!("check.{check}.test"), format!("{} + {term} <={limit}", need.trim_end())));
+        Ok(filled)
     }
 
     /// `answers` are pairs of a question and a formula. Without one, a question takes the only fact of the brief that fits.
@@ -179,6 +275,18 @@ impl<'t> Filled<'t> {
             self.open.push((question, name.clone()));
         }
         name
+    }
+}
+
+/// The name for a new value.
+pub(crate) fn unused_name(brief: &Brief, name: &str) -> String {
+    unused(name, '_', |name| brief.values.get(name).is_some())
+}
+
+fn without_number(name: &str, separator: char) -> &str {
+    match name.rsplit_once(separator) {
+        Some((stem, number)) if number.parse::<usize>().is_ok() => stem,
+        _ => name,
     }
 }
 

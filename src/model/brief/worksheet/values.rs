@@ -16,7 +16,7 @@ use crate::text::number::show_number;
 const MOST_VALUES: usize = 5_000;
 
 /// The text of a value that is not known yet.
-pub(super) const UNKNOWN: &str = "?";
+pub(crate) const UNKNOWN: &str = "?";
 
 /// The named values of the author, in the order of the file.
 #[derive(Debug, Clone, Default, PartialEq)]

@@ -101,6 +101,7 @@ fn printable(words: &str, t: &Theme) -> String {
         '▄'..='▏' => '#',
         '→' | '▸' | '▶' | '›' => '>',
         '‹' | '◂' | '◀' => '<',
+        '↓' => 'v',
         '─' | '━' | '╌' | '═' => '-',
         '│' | '┃' | '┆' | '╎' | '║' => '|',
         '✗' => 'x',
@@ -138,6 +139,7 @@ pub(super) fn hints(app: &App) -> Vec<(String, &'static str)> {
     let (cards, row) = (&app.session.cards, app.session.cards.row());
     let has_source = |here: &Row| {
         here.value.is_empty()
+            && !here.is_listed()
             && cards.card.rows[..cards.at].iter().any(|row| row.header == here.header && !row.value.is_empty())
     };
     let is_chosen = row.zip(cards.highlight).is_some_and(|(row, place)| row.chosen() != Some(place));
@@ -150,7 +152,7 @@ pub(super) fn hints(app: &App) -> Vec<(String, &'static str)> {
             "edit",
             row.is_some_and(|row| {
                 row.chosen().is_none()
-                    && !row.is_decision()
+                    && !row.is_decision
                     && (!row.value.is_empty() || row.is_line_of_parts && !row.default.is_empty())
             }),
         ),

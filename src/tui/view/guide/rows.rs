@@ -17,6 +17,9 @@ const LABEL: usize = 17;
 const COLUMN: usize = 20;
 /// The lines that a usual question adds: three options and Other.
 const OPTIONS: usize = 4;
+/// The most options in sight, and the most names that complete a word.
+const WINDOW: usize = 6;
+const COMPLETIONS: usize = 3;
 
 #[derive(Default)]
 pub(super) struct Body {
@@ -109,7 +112,12 @@ impl Writer<'_> {
             (Some(draft), _) if row.value.is_empty() && session.line().is_none() => {
                 (format!("{draft} (not saved)"), Role::Warn)
             }
+            _ if row.is_adder => (row.note.clone(), Role::Muted),
             (_, Some(word)) => (word.to_owned(), Role::Assumed),
+            _ if !row.result.is_empty() && row.cell.is_some() => (row.result.clone(), Role::Text),
+            _ if !row.result.is_empty() && row.title.is_empty() => {
+                (format!("{} = {}", row.value, self.result(row).0), Role::Text)
+            }
             _ if row.value.is_empty() && (row.cell.is_some() || row.default.is_empty() || row.is_line_of_parts) => {
                 (row.default.clone(), Role::Muted)
             }
@@ -119,19 +127,53 @@ impl Writer<'_> {
         }
     }
 
+    /// Rows that belong to another are indented.
+    fn header_width(&self) -> usize {
+        if matches!(self.card.id.subject, Subject::Limits | Subject::Risks) { LABEL - 1 } else { LABEL - 3 }
+    }
+
+    /// Its result with the answer that is being typed, and whether that is a problem.
+    fn result(&self, row: &Row) -> (String, bool) {
+        let tried = self.app.session.cards.trial.as_ref().and_then(|trial| trial.results.get(&row.key()));
+        tried.cloned().unwrap_or_else(|| (row.result.clone(), row.is_bad))
+    }
+
+    /// The line of an item of a list, with its result at the right edge.
+    fn title(&mut self, row: &Row, is_here: bool) {
+        let (result, is_bad) = self.result(row);
+        let result = text::truncate(&result, self.cells / 2, self.app.theme.glyphs.ellipsis).into_owned();
+        let result =
+            if result.is_empty() { result } else { format!("  {result} {}", if is_bad { "✗" } else { " " }) };
+        let role = match (is_here, row.is_adder) {
+            (true, _) => Role::Focus,
+            (false, true) => Role::Muted,
+            (false, false) => Role::Text,
+        };
+        let title = self.padded(&row.title, self.cells.saturating_sub(3 + text::width(&result)), role);
+        let result = self.span(&result, if is_bad { Role::Danger } else { Role::Muted });
+        self.body.lines.push(vec![self.mark(is_here), title, result].into());
+    }
+
     fn row(&mut self, place: usize) {
         let (row, is_here) = (&self.card.rows[place], place == self.app.session.cards.at);
-        let lead = vec![
-            self.mark(is_here),
-            self.padded(row.header, LABEL - 3, if is_here { Role::Focus } else { Role::Muted }),
-        ];
+        let header = format!("{}{}", if row.is_nested { "  " } else { "" }, row.header);
+        let width = self.header_width();
+        let lead =
+            vec![self.mark(is_here), self.padded(&header, width, if is_here { Role::Focus } else { Role::Muted })];
         self.target(0..self.cells, self.choices + place);
+        let first = self.body.lines.len();
+        if !row.title.is_empty() {
+            self.title(row, is_here);
+        }
         if is_here {
-            let first = self.body.lines.len();
-            self.question(row, lead, if self.cells < 60 { 2 } else { LABEL - 1 });
+            if row.title.is_empty() {
+                self.question(row, lead, if self.cells < 60 { 2 } else { width + 2 });
+            } else {
+                self.question(row, vec![Span::raw("     ")], 4);
+            }
             (self.body.focus, self.body.needed) =
                 ((first, self.body.lines.len() - 1), self.body.lines.len() - first - 1);
-        } else {
+        } else if row.title.is_empty() {
             let (mut value, role) = self.value(row);
             // Its rows are about different parts.
             if let (Subject::Fields(_), [_, part, _, ..]) =
@@ -139,16 +181,31 @@ impl Writer<'_> {
             {
                 value = format!("{part}: {value}");
             }
+            let (value, role) = if value.is_empty() { (row.note.clone(), Role::Muted) } else { (value, role) };
             self.hang(lead, &value, role, if row.is_line_of_parts { 2 } else { 1 });
         }
     }
 
     fn question(&mut self, row: &Row, lead: Vec<Span<'static>>, indent: usize) {
         let (session, highlight) = (&self.app.session, self.app.session.cards.highlight);
-        self.hang(lead, &row.question, if row.is_decision() { Role::Text } else { Role::Heading }, 6);
+        let is_item = !row.title.is_empty();
+        if is_item && !row.note.is_empty() {
+            self.hang(lead, &row.note, Role::Text, 4);
+        } else if !is_item || !row.is_decision || row.options().is_empty() {
+            self.hang(lead, &row.question, Role::Heading, 6);
+            if !row.note.is_empty() && !row.is_adder {
+                self.hang(vec![Span::raw(" ".repeat(indent + 1))], &row.note, Role::Text, 2);
+            }
+        } else if !row.is_numbered() {
+            self.hang(lead, if row.value.is_empty() { &row.title } else { &row.question }, Role::Text, 4);
+        }
+        // While one types, the options of a list would push the picture out of sight.
+        let is_list = row.is_adder || row.is_decision;
+        let most = if is_list && session.line().is_some() { 0 } else { WINDOW };
+        let top = highlight.map_or(0, |place| (place + 2).min(row.options().len()).saturating_sub(WINDOW));
         let widest =
             row.options().iter().map(|own| text::width(&own.label)).max().unwrap_or(0).max(5).min(self.cells / 2);
-        for (place, option) in row.options().iter().enumerate() {
+        for (place, option) in row.options().iter().enumerate().skip(top).take(most) {
             let is_here = highlight == Some(place);
             let tag = match () {
                 () if row.chosen() == Some(place) => " ✓",
@@ -168,7 +225,10 @@ impl Writer<'_> {
         if let Some(trial) = session.cards.trial.as_ref().filter(|trial| !trial.remark.is_empty()) {
             self.hang(vec![Span::raw("   ")], &trial.remark, Role::Changed, 8);
         }
-        let (other, is_on_other) = (row.other(), highlight.is_none_or(|place| place == row.options().len()));
+        let (mut other, is_on_other) = (row.other(), highlight.is_none_or(|place| place == row.options().len()));
+        if let Some(below @ 1..) = row.options().len().checked_sub(top + WINDOW) {
+            other = format!("{other}; ↓ for {below} more");
+        }
         let mut lead = vec![Span::raw(" ".repeat(indent)), self.mark(is_on_other)];
         if let Some(entry) = session.line() {
             // A long text gets the whole width.
@@ -183,6 +243,9 @@ impl Writer<'_> {
             {
                 self.hang(vec![Span::raw(" ".repeat(indent + 3))], &trial.reading, Role::Changed, 2);
             }
+            if entry.error.is_none() {
+                self.completions(row, &entry.draft, indent + 3);
+            }
             return;
         }
         self.body.targets.extend(
@@ -190,7 +253,8 @@ impl Writer<'_> {
                 .then(|| (self.body.lines.len(), indent..self.cells, row.options().len())),
         );
         let (value, role) = self.value(row);
-        let is_listed = row.is_decision()
+        let is_listed = row.is_decision
+            || row.is_adder
             || row.chosen().is_some()
             || role == Role::Muted && row.options().iter().any(|own| own.label == row.default);
         if !value.is_empty() && !is_listed {
@@ -199,6 +263,27 @@ impl Writer<'_> {
         if !other.is_empty() && (row.value.is_empty() || is_listed || row.options().is_empty()) {
             let verb = if row.options().is_empty() { "Type" } else { "Other: type" };
             self.hang(lead, &format!("{verb} {other}"), Role::Muted, 2);
+        }
+    }
+
+    /// The names that Tab completes, or else what an unfinished formula lacks.
+    fn completions(&mut self, row: &Row, typed: &str, indent: usize) {
+        let session = &self.app.session;
+        let found = row.completions(session.doc.brief(), typed, self.app.field.cursor());
+        let column = indent + text::width(typed.get(..found.start).unwrap_or_default());
+        let widest = found.names.iter().take(COMPLETIONS).map(|(name, _)| text::width(name)).max().unwrap_or(0);
+        for (place, (name, value)) in found.names.iter().take(COMPLETIONS).enumerate() {
+            let lead = vec![
+                Span::raw(" ".repeat(column.min(self.cells.saturating_sub(widest + 18)))),
+                self.padded(name, widest + 2, if place == 0 { Role::Key } else { Role::Muted }),
+            ];
+            self.hang(lead, &format!("{value}{}", if place == 0 { "  (Tab)" } else { " " }), Role::Muted, 1);
+        }
+        if let Some(trial) = &session.cards.trial
+            && found.names.is_empty()
+            && !trial.hint.is_empty()
+        {
+            self.hang(vec![Span::raw(" ".repeat(indent))], &trial.hint, Role::Muted, 2);
         }
     }
 
@@ -279,7 +364,7 @@ impl Writer<'_> {
             {
                 self.target(0..self.cells, if is_here { place } else { self.choices + self.card.rows.len() });
                 let name = self.span(label, if is_chosen { Role::Selected } else { Role::Muted });
-                let lead = vec![self.mark(is_chosen), name, Span::raw(" ".repeat(LABEL - 3 - label.len()))];
+                let lead = vec![self.mark(is_chosen), name, Span::raw(" ".repeat(self.header_width() - label.len()))];
                 self.hang(lead, &effect, if is_chosen { Role::Text } else { Role::Muted }, if is_here { 2 } else { 1 });
             }
         }

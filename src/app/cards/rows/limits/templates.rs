@@ -1,0 +1,56 @@
+//! The rows that add a limit, from a template or as a typed line, and a further term of its sum.
+
+use dsbench_arithmetic::{Test, check_name};
+
+use super::checks::{enter_test, enter_value};
+use crate::app::cards::formulas;
+use crate::app::cards::rows::prelude::*;
+use crate::model::brief::worksheet::templates::Template;
+
+pub(super) fn adder(b: &Brief) -> Row {
+    let other = if b.check.is_empty() { "" } else { "other " };
+    let mut row = Row::new("check", "Add a limit", format!("Which {other}limit could decide this design?"))
+        .titled("Add a limit: a quota, a job's duration, a backlog, the bill, ...")
+        .drawn(View::Check(b.check.len()));
+    for template in Template::by_fit(b) {
+        row.choices.push(Choice::new(&template.name, &template.title).or(&template.text));
+    }
+    Row { takes_formula: true, ..row.takes("NAME = FORMULA, or NEED <= LIMIT", add) }.adding()
+}
+
+fn add(draft: &mut Draft, text: &str) -> Result<(), Error> {
+    if let Some(template) = Template::named(text) {
+        let filled = template.unanswered(&draft.brief)?;
+        return draft.apply(filled.edits);
+    }
+    if Test::is_meant(text) {
+        let id = parts::free_id(&draft.brief, "check", "own");
+        return enter_test(draft, &format!("check.{id}.test"), text);
+    }
+    let Some((name, formula)) = text.split_once('=') else {
+        return Err(Error::unexpected(text, "a template, NAME = FORMULA, or NEED <= LIMIT"));
+    };
+    let name = name.trim();
+    check_name(name).map_err(|mistake| formulas::refusal(&mistake))?;
+    let name = draft.brief.values.get(&name.to_lowercase()).map_or(name, |known| &known.name).to_owned();
+    enter_value(draft, &name, formula.trim())
+}
+
+/// `None` for a template without a sum.
+pub(super) fn term_adder(template: &'static Template, check: Id) -> Option<Row> {
+    let term = template.term.as_deref()?;
+    let row =
+        Row::new(format!("check.{check}.test"), "Add", format!("Does another {term} count for this limit ({check})?"))
+            .offers(&[("yes", "Its questions follow")])
+            .takes("", move |draft, text| {
+                if Words::new(text, "").is("no, n, none") {
+                    return Ok(());
+                }
+                if text != "yes" {
+                    return Err(Error::unexpected(text, "an option"));
+                }
+                let filled = template.further_term(&draft.brief, &check)?;
+                draft.apply(filled.edits)
+            });
+    Some(Row { note: format!("another {term}"), ..row }.adding().nested())
+}
