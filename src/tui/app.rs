@@ -220,7 +220,13 @@ impl App {
         let is_letter = key.typed().is_some_and(|letter| !['?', ':', '/'].contains(&letter))
             && self.session.focus() == Focus::Screen(Screen::Guide)
             && self.keymap.find(&[Context::Guide], key).is_none();
+        // A space within a refused text would open "More", whose first row would then take the rest of it.
+        let is_stray = std::mem::take(&mut self.session.cards.has_stray_text) && key.typed().is_some();
         let effects = match self.keymap.find(self.contexts(), key) {
+            _ if is_stray => {
+                self.session.refuse_text();
+                Vec::new()
+            }
             _ if (is_digit || is_letter) && self.session.awaits_value() => {
                 let mut effects = self.start_value(&key.typed().map(String::from).unwrap_or_default());
                 self.types(key);

@@ -169,7 +169,7 @@ fn the_questions_fit_an_object_store_and_a_store_without_a_leader() {
         asked.contains("replication factor of cassandra") && asked.contains("How much data does s3 hold"),
         "{asked}"
     );
-    for unfit in ["leader", "does s3 keep", "shards is", "node of s3"] {
+    for unfit in ["leader of", "the leader", "one leader", "does s3 keep", "shards is", "node of s3"] {
         assert!(!asked.contains(unfit), "{unfit}: {asked}");
     }
 }

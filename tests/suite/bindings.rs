@@ -273,6 +273,7 @@ const CASES: &[Case] = &[
     ("lab.mark", On::Example, "<f8>", |s| (s.before.lab.1, s.after.lab.1) == (0, 1)),
     ("lab.verify", On::Example, "<f8>", |s| s.effects.iter().any(|e| matches!(e, Effect::Verify { .. }))),
     ("lab.last-sweep", On::Example, SWEEP_AND_CLOSE, |s| s.opened(explored)),
+    ("brief.waive", On::Example, "<f5>", |s| s.after.frame.contains("Which statement does not apply?")),
     ("brief.files", On::Example, "<f5>", |s| s.asks_for(&Effect::LookExport)),
     ("compare.accept", On::Example, "<f8>lpcl", |s| s.journalled() && !s.after.brief.contains("review_note")),
     ("compare.options-considered", On::Example, "<f8>lpcl", |s| s.opened(|d| matches!(d, Dialog::Confirm(_)))),

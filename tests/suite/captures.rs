@@ -35,7 +35,7 @@ pub fn text(terminal: &Terminal) -> String {
 const SCREENS: &[(&str, &str, &str)] = &[
     ("overview", "1", "Load at the peak"),
     ("lose", "L", "Without zone"),
-    ("guide", "2\u{1b}[5~\u{1b}[5~\u{1b}[5~", "Retry amplification"),
+    ("guide", "2\u{1b}[5~\u{1b}[5~\u{1b}[5~\u{1b}[5~", "Retry amplification"),
     ("workbench", "\u{1b}[17~", "All fields"),
     ("numbers", "#", "Inputs and formula"),
     ("findings", "3", "RTY-02"),
@@ -88,7 +88,7 @@ fn every_screen_is_captured() {
             }
             terminal.wait_for(shows);
             if *name == "guide" {
-                terminal.wait_for("1 risk");
+                terminal.wait_for("2 risks");
             }
             terminal.wait_without(BEING_MADE);
             terminal.wait_without(BEING_CHECKED);

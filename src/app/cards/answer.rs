@@ -45,7 +45,7 @@ impl Row {
         }
         let is_declined = self.is_adder && ["no", "none", "nothing"].contains(&&*typed::bare(text));
         self.edit(brief, |draft| match shortcut(text).or((is_unknown || is_declined).then_some(Given::Unsure)) {
-            None if self.is_decision => Err(self.no_option(text)),
+            None if self.is_decision => Err(self.no_decision(text)),
             Some(given) => self.put_aside(draft, &given, note),
             None => {
                 self.write(draft, text)?;
@@ -58,6 +58,15 @@ impl Row {
         })
     }
 
+    fn no_decision(&self, text: &str) -> Error {
+        let labels = self.choices.iter().filter(|choice| choice.asks.is_some());
+        let labels = labels.map(|choice| format!("`{}:`", choice.label)).collect_vec();
+        if labels.is_empty() || !text.contains(' ') {
+            return self.no_option(text);
+        }
+        Error::Syntax(format!("put {} before your words", crate::text::join(labels, "or")))
+    }
+
     /// The label of the option that a text begins with, and behind a colon the text that this asks for.
     fn decision_in(&self, text: &str, note: &str) -> Option<Result<String, Error>> {
         let (label, rest) = text.split_once(':').unwrap_or((text, note));
@@ -67,6 +76,15 @@ impl Row {
             (Some(_), rest) => Ok(format!("{}: {rest}", choice.label)),
             (None, _) => Ok(choice.label.clone()),
         })
+    }
+
+    /// The label of the option that a text names without the words that it asks for.
+    pub fn option_lacking_words(&self, text: &str) -> Option<String> {
+        if text.contains(':') {
+            return None;
+        }
+        let choice = self.option_named(text.trim()).or_else(|| self.option_begun(text.trim()))?;
+        choice.asks.map(|_| choice.label.clone())
     }
 
     /// Makes its value not known.

@@ -5,7 +5,7 @@ use crate::collect::CollectVec;
 use crate::evaluation::questions::free_text::Reading;
 use crate::evaluation::questions::writes::{Planned, What};
 use crate::evaluation::questions::{self, Known, Walk};
-use crate::model::brief::{Brief, Edit, Error, Id, Value, Values, apply, links};
+use crate::model::brief::{Brief, Edit, Error, Id, Value, apply, links};
 
 pub(super) struct Draft {
     pub brief: Brief,
@@ -79,14 +79,14 @@ impl Draft {
         let removal = [Edit::unset(path)];
         // A part that a change retires stays in the file, and so do the references to it.
         if questions::facts::entity_of(path) == Some(path) && self.brief.filed(&removal) == removal {
-            let edits = links::without(&self.brief, path);
-            let is_of_formula = |edit: &Edit| Values::is_path(edit.path());
-            if edits.iter().any(is_of_formula) {
+            let formulas = links::formulas_without(&self.brief, path);
+            if !formulas.is_empty() {
                 let name = path.rsplit('.').next().unwrap_or(path);
                 self.confirmation =
                     Some(format!("A formula uses {name}. It then waits for a value in its place, under Limits."));
             }
-            self.apply(edits)?;
+            self.apply(formulas)?;
+            self.apply(links::without(&self.brief, path))?;
         }
         self.apply(removal)
     }

@@ -209,10 +209,23 @@ fn edits_after(brief: &Brief, path: &str, to: &str, formulas: Option<Renaming<'_
     Ok(edits)
 }
 
+const PROBE: &str = "removed-entity";
+
+/// The edits that let the formulas which name an entity outlive it.
+pub(crate) fn formulas_without(brief: &Brief, path: &str) -> Vec<Edit> {
+    let id = path.rsplit('.').next().unwrap_or(path);
+    let mut edits = Vec::new();
+    for edit in following(brief, path, PROBE).unwrap_or_default() {
+        if let Edit::Set { path: at, value: Value::String(text) } = edit {
+            edits.extend(super::worksheet::without_part(brief, &at, &text, [PROBE, id]).unwrap_or_default());
+        }
+    }
+    edits
+}
+
 /// Edits that remove every reference to an entity. Rows are removed last to first, so that their indices stay
 /// valid.
 pub(crate) fn without(brief: &Brief, path: &str) -> Vec<Edit> {
-    const PROBE: &str = "removed-entity";
     // A trial rename finds all references.
     let Ok(follow) = references(brief, path, PROBE) else { return Vec::new() };
     let mut rows: Vec<String> = Vec::new();
@@ -231,13 +244,6 @@ pub(crate) fn without(brief: &Brief, path: &str) -> Vec<Edit> {
                     .any(|r| at.starts_with(&format!("{r}[")));
                 if row {
                     rows.push(at.split('.').next().unwrap_or_default().to_owned());
-                    continue;
-                }
-                let id = path.rsplit('.').next().unwrap_or(path);
-                if let Some(kept) =
-                    value.as_str().and_then(|text| super::worksheet::without_part(brief, &at, text, [PROBE, id]))
-                {
-                    out.extend(kept);
                     continue;
                 }
                 let left = match value {

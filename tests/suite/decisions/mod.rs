@@ -170,7 +170,7 @@ fn an_open_point_that_a_risk_stands_for_is_not_asked() {
 fn a_rollout_that_waits_for_no_fix_says_so() {
     assert_has(
         &document_of(&format!("{RECEIPTS}[phase.half]\nshare = '50%'\n")),
-        &["**No phase waits for the fix of risk 1.**"],
+        &["**No phase is named for the fix of risk 1.**"],
     );
 }
 

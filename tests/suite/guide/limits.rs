@@ -187,3 +187,40 @@ fn a_check_outlives_the_part_that_it_names() {
         assert_eq!(app.session.screen, Screen::Guide);
     }
 }
+
+#[test]
+fn a_typed_test_takes_its_words_and_a_goal() {
+    for line in ["Memory of a node: 5 GB <= 16 GB", "Memory of a node = 5 GB <= 16 GB"] {
+        let mut app = begun(NEW, PAYMENTS);
+        go_to(&mut app, "could decide");
+        app.paste(line);
+        walk(&mut app, "<cr>");
+        answer(&mut app, "+Which goal = A full node fits its memory");
+        let document = dsbench::export::unwrapped(&document(&app));
+        assert_has(&document, &["Memory of a node", "A full node fits its memory", "5 GB, against 16 GB"]);
+    }
+}
+
+#[test]
+fn a_formula_with_the_wrong_unit_is_refused_at_its_own_question() {
+    let mut app = begun(NEW, &format!("{PAYMENTS}\ncould decide = quota"));
+    go_to(&mut app, "How often does a user");
+    app.paste("1,000 tokens + 800 tokens");
+    walk(&mut app, "<cr>");
+    assert_shows(&mut app, &["is not a rate"]);
+}
+
+#[test]
+fn a_slow_dependency_offers_the_stated_times() {
+    let script = format!("{PAYMENTS}\nusually take = 200 ms\n{THREADS}\nsituation = if a dependency is slow");
+    let mut app = begun(NEW, &script);
+    go_to(&mut app, "value is different");
+    assert_eq!(app.session.guide.step().unwrap().options[0].label, "service.mail.latency.p50");
+}
+
+#[test]
+fn a_scenario_does_not_hide_that_the_stated_values_fail() {
+    let threads = THREADS.replace("have = 50", "have = 25");
+    let app = begun(NEW, &format!("{PAYMENTS}\n{threads}"));
+    assert_has(&dsbench::export::unwrapped(&document(&app)), &["even without that, it needs 117% of the limit"]);
+}

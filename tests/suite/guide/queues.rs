@@ -51,7 +51,7 @@ fn a_queue_replaces_a_call_in_one_phase() {
             "Which parts = api -> postgres, sendgrid
              after the change = api -> postgres, {queue}; {queue} -> mail -> sendgrid
              of mail work = 10\n{queue} keep a message = 4 days
-             message reach = after the commit\nof the messages = 5 min"
+             message reach = after the commit\nof the messages = 5 min\nwhich phases = as proposed"
         );
         let app = session(CHANGE, &script);
         let file = app.session.doc.brief().as_filed();

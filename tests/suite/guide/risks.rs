@@ -54,6 +54,32 @@ fn an_option_that_needs_words_opens_the_field_for_them() {
 }
 
 #[test]
+fn a_typed_option_goes_on_to_its_words_and_words_alone_get_the_options() {
+    for (label, field) in [("accept", "accepted"), ("reword", "headline"), ("change", "after")] {
+        let mut app = two_risks();
+        go_to(&mut app, OWN);
+        type_text(&mut app, "Too few threads");
+        walk(&mut app, "<cr>");
+        assert_shows(&mut app, &["`reword:` before your words"]);
+        walk(&mut app, &format!("{label}<cr>"));
+        type_text(&mut app, "It is rare");
+        walk(&mut app, "<cr>");
+        assert_has(&text(&app), &[&format!("{field} = \"It is rare\"")]);
+    }
+}
+
+#[test]
+fn an_added_risk_stands_at_its_number_and_keeps_its_words() {
+    let mut app = two_risks();
+    answer(&mut app, "risk do you see = Drafts cause 429s");
+    let screen = words(&mut app);
+    let places = ["1. ", "2. ", "3. "].map(|number| screen.find(number).unwrap());
+    assert!(places.is_sorted(), "{screen}");
+    super::keys::finish(&mut app);
+    assert_shows(&mut app, &["Drafts cause 429s"]);
+}
+
+#[test]
 fn a_change_shows_its_effect_while_its_value_is_typed() {
     for (risk, name, value, effect) in [
         (OWN, "threads", "100", "117% > 59%"),
@@ -154,7 +180,8 @@ fn interview(folder: &Sandbox, wanted: &mut Vec<(&str, &str)>) {
         if answers.is_empty() {
             return;
         }
-        folder.run_with(&["answer", "a.brief.toml"], &json!({ "answers": answers }).to_string()).ok();
+        let ran = folder.run_with(&["answer", "a.brief.toml"], &json!({ "answers": answers }).to_string());
+        assert_eq!(ran.code, 0, "{}", ran.err);
     }
     panic!("the questions do not end:\n{}", folder.read("a.brief.toml"));
 }

@@ -33,7 +33,7 @@ fn the_retention_stays_once_the_size_is_stated() {
 
 #[test]
 fn enter_on_a_recommended_answer_stores_nothing() {
-    let mut app = begun(NEW, "Which parts = api -> etcd\nmany = 3");
+    let mut app = begun(NEW, "Which parts = api -> cassandra\nreplication factor = 3");
     go_to(&mut app, "cut-off replica");
     assert_shows(&mut app, &["(recommended)"]);
     let before = text(&app);
@@ -98,4 +98,28 @@ fn keys_typed_ahead_give_the_same_brief_and_a_kill_loses_no_answer() {
         changed += u32::from(recovered != start);
     }
     assert_eq!(changed, rounds(12, 2));
+}
+
+#[test]
+fn no_part_of_a_text_behind_the_last_row_lands_in_another() {
+    for stray in ["4% a month", "about 5 min", "x = 3"] {
+        let mut app = begun(NEW, "Which parts = api -> postgres\nat the peak = 5/s\noutage of an hour = tier 0");
+        let before = text(&app);
+        super::keys::type_text(&mut app, stray);
+        walk(&mut app, "<cr>");
+        assert_eq!(text(&app), before);
+    }
+}
+
+#[test]
+fn phases_are_named_by_their_shares_or_in_words() {
+    for (phases, id, share) in [
+        ("5%, 25%, 100%", "at-25-percent", "25%"),
+        ("10% in week 1, 50% in week 2, 100% in week 4", "week-2", "50%"),
+        ("shadow runs without upload; 10% of merchants in September; all", "merchants-in-september", "10%"),
+    ] {
+        let app = begun(NEW, &format!("Which parts = api -> postgres\nwhich phases = {phases}"));
+        let brief = app.session.doc.brief();
+        assert_eq!((brief.phase.len(), brief.get(&format!("phase.{id}.share"))), (3, Some(share.into())));
+    }
 }

@@ -30,7 +30,12 @@ pub(super) fn text(text: impl Into<String>, tone: Tone) -> Line {
 }
 
 pub(super) fn wrapped(words: &str, tone: Tone, cells: usize) -> Vec<Line> {
-    crate::text::clip::wrap(&spaced(words), cells.max(10), "").into_iter().map(|line| text(line, tone)).collect_vec()
+    wrapped_as_written(&spaced(words), tone, cells)
+}
+
+/// For the words of the author, in which `429s` is no duration.
+pub(super) fn wrapped_as_written(words: &str, tone: Tone, cells: usize) -> Vec<Line> {
+    crate::text::clip::wrap(words, cells.max(10), "").into_iter().map(|line| text(line, tone)).collect_vec()
 }
 
 pub(super) fn time(ms: f64) -> String {

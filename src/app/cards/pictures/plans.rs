@@ -1,6 +1,6 @@
 //! A lease and the phases over time, the differences of a change, the failures, and the top of the document.
 
-use super::canvas::{Bar, Line, Picture, Tone, bars, table, text, time, wrapped};
+use super::canvas::{Bar, Line, Picture, Tone, bars, table, text, time, wrapped, wrapped_as_written};
 use crate::app::cards::Time;
 use crate::collect::CollectVec;
 use crate::documents::decision::typeset::{plain_sentence, spaced};
@@ -100,9 +100,9 @@ pub(super) fn summary(facts: &Assessment, cells: usize) -> Option<Picture> {
             decision.push(plain_sentence(&w, phrase!("fix: {}", risk.words_of(fix).action)));
         }
         let room = cells.saturating_sub(3);
-        let own = wrapped(&entry.title(&w), tone, room)
+        let own = wrapped_as_written(&entry.title(&w), tone, room)
             .into_iter()
-            .chain(decision.iter().flat_map(|line| wrapped(line, Tone::Muted, room)));
+            .chain(decision.iter().flat_map(|line| wrapped_as_written(line, Tone::Muted, room)));
         lines.extend(own.enumerate().map(|(place, line)| {
             [text(if place == 0 { format!("{number}. ") } else { "   ".to_owned() }, tone), line].concat()
         }));

@@ -85,7 +85,7 @@ pub(super) fn rows(w: &System<'_>, id: Id) -> Vec<Row> {
             .expecting("a duration, or p95 200 ms"),
     ];
     // A row that Enter passes would stand between an answer and the next question.
-    if !is_queued {
+    if b.queue.is_empty() {
         rows[1..].rotate_left(1);
     }
     rows.extend(super::calls::shares(w, id).filter(|_| b.has(&format!("{at}.rate_peak"))));

@@ -19,7 +19,8 @@ pub(in crate::app::cards) fn add(rows: &mut Vec<Row>, b: &Brief, facts: &Assessm
             && CardId::of_path(b, path) == *id
             && !rows.iter().any(|row| row.answers(path) && row.value.is_empty())
         {
-            rows.push(of_field(b, path).more());
+            let row = of_field(b, path).more();
+            rows.push(Row { trace: row.question.clone(), ..row });
         }
     }
 }
@@ -45,7 +46,8 @@ fn stated(b: &Brief, subject: &Subject) -> Vec<String> {
         Subject::System => vec!["clock.skew_bound".to_owned()],
         Subject::Store(id) => {
             let operations = b.dataset.get(id).into_iter().flat_map(|d| d.operation.keys());
-            let fields = ["concurrent_writers", "conflict_policy"].map(str::to_owned).into_iter();
+            let fields = ["concurrent_writers", "conflict_policy", "system_of_record", "partitioning.shard_key"];
+            let fields = fields.map(str::to_owned).into_iter();
             let of_operation = |own| ["idempotent", "consistency"].map(|field| format!("operation.{own}.{field}"));
             fields.chain(operations.flat_map(of_operation)).map(|field| format!("dataset.{id}.{field}")).collect_vec()
         }

@@ -2,9 +2,10 @@
 
 use super::prelude::*;
 use super::proposals::PROPOSED;
-use super::system::set_names;
+use super::system::{set_ids, set_names};
 use crate::evaluation::questions::Missing;
 use crate::evaluation::questions::free_text::own_phases;
+use crate::evaluation::questions::graph::short_id;
 use crate::evaluation::{assessment, plan};
 use crate::model::brief::PhaseKind;
 use crate::model::brief::states::Timeline;
@@ -44,7 +45,7 @@ fn order(b: &Brief, now: Vec<Id>, is_planned: bool) -> Row {
             ("full", "All at once"),
         ])
     };
-    Row { adds_rows: true, ..row }.decisive().takes("their names, with commas", move |draft, text| {
+    Row { adds_rows: true, ..row }.decisive().takes("their names or shares, with commas", move |draft, text| {
         if text == PROPOSED {
             let proposal = plan::rollout::rollout(&draft.brief, None).map_err(|why| Error::Syntax(why.message))?;
             if !proposal.replaced.is_empty() {
@@ -68,7 +69,7 @@ fn order(b: &Brief, now: Vec<Id>, is_planned: bool) -> Row {
             return draft.write(phases);
         }
         let differences = Timeline::new(&draft.brief).rows().len();
-        let names = set_names(draft, "phase", &now, text)?;
+        let names = set_phases(draft, &now, text)?;
         if Timeline::new(&draft.brief).rows().len() < differences {
             return Err(Error::malformed(text, "it leaves out a phase that makes a part of the change"));
         }
@@ -81,6 +82,36 @@ fn order(b: &Brief, now: Vec<Id>, is_planned: bool) -> Row {
         }
         Ok(())
     })
+}
+
+/// Takes plain names, and also phrases such as `10% in week 1`. Returns the ids.
+fn set_phases(draft: &mut Draft, now: &[Id], text: &str) -> Result<Vec<String>, Error> {
+    if !text.contains('%') && (typed::names(text).is_ok() || !text.contains(' ')) {
+        return set_names(draft, "phase", now, text);
+    }
+    let mut phases = indexmap::IndexMap::new();
+    for phrase in text.split([',', ';']).map(str::trim).filter(|phrase| !phrase.is_empty()) {
+        let (shares, words): (Vec<&str>, Vec<&str>) = phrase.split_whitespace().partition(|word| word.ends_with('%'));
+        let words = words.into_iter().skip_while(|word| ["in", "of", "on", "from", "at", "then"].contains(word));
+        let name = short_id(&words.collect_vec().join(" "));
+        let id = match shares[..] {
+            [] => name,
+            [_] if name.starts_with(char::is_alphabetic) && !phases.contains_key(&name) => name,
+            [share] => short_id(&format!("at {} percent {name}", share.trim_end_matches('%').replace('.', "-"))),
+            _ => return Err(Error::unexpected(phrase, "one phase; put a comma between two shares")),
+        };
+        if id.is_empty() || phases.insert(id, shares.first().copied()).is_some() {
+            return Err(Error::unexpected(phrase, "the name of another phase"));
+        }
+    }
+    let ids = phases.keys().cloned().collect_vec();
+    set_ids(draft, "phase", now, &ids)?;
+    for (id, share) in phases {
+        if let Some(share) = share {
+            draft.enter(&format!("phase.{id}.share"), share)?;
+        }
+    }
+    Ok(ids)
 }
 
 fn phase(b: &Brief, id: Id) -> Vec<Row> {
@@ -169,7 +200,7 @@ fn changes(b: &Brief) -> Row {
         move |draft, text| {
             let words: Vec<&str> =
                 text.split([',', ';']).map(str::trim).filter(|words| !words.is_empty()).collect_vec();
-            let ids = listed(words.iter().map(|words| crate::evaluation::questions::graph::short_id(words)));
+            let ids = listed(words.iter().map(|words| short_id(words)));
             for (id, words) in set_names(draft, "change", &now, &ids)?
                 .iter()
                 .zip(words)

@@ -65,6 +65,18 @@ fn unchanged(b: &Brief, path: &str) -> Option<Value> {
     }
 }
 
+/// The paths of the stated times of services, stores and calls.
+pub(super) fn times(b: &Brief) -> Vec<String> {
+    let mut all = Vec::new();
+    for id in b.service.keys() {
+        all.extend(["service_time.mean", "latency.p50"].map(|field| format!("service.{id}.{field}")));
+    }
+    all.extend(b.dataset.keys().map(|id| format!("dataset.{id}.latency.p50")));
+    all.extend(b.call.keys().map(|id| format!("call.{id}.latency.p50")));
+    all.retain(|path| b.has(path));
+    all
+}
+
 impl Set<'_> {
     pub fn rows(&self, b: &Brief) -> Vec<Row> {
         let entries = self.stated.iter().flat_map(|set| &set.0);
@@ -99,6 +111,7 @@ impl Set<'_> {
         names.extend(b.values.iter().map(|(_, value)| value.name.clone()));
         names.extend(b.workload.keys().map(|id| format!("{id}.rate")));
         names.extend(b.service.keys().map(|id| format!("{id}.instances")));
+        names.extend(times(b));
         let is_set = |path: &str| self.stated.is_some_and(|set| set.0.iter().any(|(own, _)| own == path));
         let which = if self.stated.is_some() { "other " } else { "" };
         let mut row = Row::new(&self.path, "Sets", format!("Which {which}value is different {}?", self.words));

@@ -250,6 +250,12 @@ fn named(b: &Brief, table: &'static str, header: &str, question: &str) -> Row {
 /// Gives a table the entities of a typed list, and returns their names. A new name in place of an old one is a rename.
 pub(super) fn set_names(draft: &mut Draft, table: &str, now: &[Id], text: &str) -> Result<Vec<String>, Error> {
     let wanted = if ["none", "no"].contains(&&*typed::bare(text)) { Vec::new() } else { typed::names(text)? };
+    set_ids(draft, table, now, &wanted)?;
+    Ok(wanted)
+}
+
+/// Renames as many as it can, so that they keep their values.
+pub(super) fn set_ids(draft: &mut Draft, table: &str, now: &[Id], wanted: &[String]) -> Result<(), Error> {
     let mut new: Vec<&String> = wanted.iter().filter(|name| !now.iter().any(|id| **id == ***name)).collect_vec();
     for gone in now.iter().rev().filter(|id| !wanted.iter().any(|name| ***id == **name)) {
         match new.pop() {
@@ -257,8 +263,7 @@ pub(super) fn set_names(draft: &mut Draft, table: &str, now: &[Id], text: &str) 
             None => draft.unset(&format!("{table}.{gone}"))?,
         }
     }
-    new.into_iter().try_for_each(|name| draft.create(&format!("{table}.{name}")))?;
-    Ok(wanted)
+    new.into_iter().try_for_each(|name| draft.create(&format!("{table}.{name}")))
 }
 
 /// The parts and the places after a change. The cards that follow have its other values.

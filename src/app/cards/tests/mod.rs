@@ -214,9 +214,9 @@ fn an_answer_stores_only_what_its_row_shows_and_changes_no_other_row() {
                     || after.iter().any(|own| own.is_shown() && !own.value.is_empty() && own.path == path);
                 wrong.extend((!is_shown).then(|| format!("{} stores {path}", row.header)));
             }
-            for other in
-                before.iter().filter(|own| !own.value.is_empty() && !own.answers(&row.path) && !row.answers(&own.path))
-            {
+            // A built-in limit shows a result, and no answer.
+            let answered = before.iter().filter(|own| !own.value.is_empty() && !own.is_decision);
+            for other in answered.filter(|own| !own.answers(&row.path) && !row.answers(&own.path)) {
                 // Options can differ in name for one stored value: without a standby, PostgreSQL's `local` is its `on`.
                 let values = |row: &Row| row.chosen().map(|place| row.options()[place].set.clone());
                 let is_renamed =

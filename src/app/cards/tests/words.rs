@@ -256,7 +256,15 @@ fn each_product_is_found_by_its_title_and_by_its_word() {
 }
 
 /// The rows of names and of prose, which keep every word.
-const OF_WORDS: [&str; 25] = [
+const OF_WORDS: [&str; 33] = [
+    "Limit",
+    "Goal",
+    "Add a case",
+    "Scenario",
+    "Add a risk",
+    "Cause",
+    "Change",
+    "Recommend",
     "Title",
     "Purpose",
     "Owner",
@@ -368,7 +376,8 @@ fn a_foreign_word_in_an_accepted_value_is_named_in_the_refusal() {
                 let mut words: Vec<&str> = value.split(' ').collect();
                 words.insert(dice.below(words.len() + 1), foreign);
                 let text = words.join(" ");
-                let keeps_words = OF_WORDS.contains(&row.header);
+                // In a formula, any noun is a unit or a name.
+                let keeps_words = OF_WORDS.contains(&row.header) || row.takes_formula;
                 match row.answer(&brief, &text) {
                     Ok(answer) => {
                         let stored = format!("{:?}", answer.edits).to_lowercase();

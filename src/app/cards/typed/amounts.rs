@@ -298,11 +298,17 @@ fn duration(words: &mut Words) -> Result<String, Error> {
 
 /// Whether some words have `rps`, `/s`, `a day` or the like.
 pub(super) fn has_rate_unit(words: &Words) -> bool {
+    // A foreign word can stand between `a` and `day`, and only the reader of rates names it.
+    let mut is_behind_per = false;
     for start in 0..words.rest().len() {
-        let mut rest = words.with(&words.rest()[start..]);
-        if rest.take("rps, qps, tps, eps, krps, kqps, rpm, qpm") || matches!(per_period(&mut rest), Ok(Some(_))) {
+        let rest = words.with(&words.rest()[start..]);
+        if rest.clone().take("rps, qps, tps, eps, krps, kqps, rpm, qpm")
+            || matches!(per_period(&mut rest.clone()), Ok(Some(_)))
+            || is_behind_per && period(&mut rest.clone()).is_some()
+        {
             return true;
         }
+        is_behind_per |= rest.clone().take(PER);
     }
     false
 }

@@ -231,6 +231,9 @@ impl Session {
     /// Accepts an entry; an error stays below it, and the entry stays open.
     fn enter(&mut self, entry: &Entry) -> Vec<Effect> {
         let text = entry.draft.as_str();
+        if matches!(entry.purpose, Purpose::Other { .. }) && self.ask_for_words(text) {
+            return Vec::new();
+        }
         let here = self.dialogs.len();
         let result = match &entry.purpose {
             Purpose::Other { .. } => self.submit(text),

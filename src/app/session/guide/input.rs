@@ -169,6 +169,14 @@ impl Session {
         Vec::new()
     }
 
+    /// Continues a typed option that needs words with its colon. Returns whether it is one.
+    pub(in crate::app::session) fn ask_for_words(&mut self, text: &str) -> bool {
+        let Some(label) = self.cards.row().and_then(|row| row.option_lacking_words(text)) else { return false };
+        self.dialogs.pop();
+        self.open_field(format!("{label}: "), false);
+        true
+    }
+
     /// Answers the row with the cursor, and moves on.
     pub(in crate::app::session) fn submit(&mut self, text: &str) -> Result<Vec<Effect>, Error> {
         let (is_adder, is_decision) = self.cards.row().map(|row| (row.is_adder, row.is_decision)).unwrap_or_default();
@@ -291,6 +299,7 @@ impl Session {
 
     /// For a text that is typed behind the last row.
     pub(crate) fn refuse_text(&mut self) {
+        self.cards.has_stray_text = true;
         self.status = Status::plain("No row takes this text. Press Enter to go on, or Left for the last row.");
     }
 

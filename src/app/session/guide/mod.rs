@@ -31,6 +31,8 @@ pub(crate) struct Cards {
     /// The highlighted option or exit; behind the last option is Other.
     pub highlight: Option<usize>,
     pub shows_more: bool,
+    /// The last key was a letter that no row takes.
+    pub has_stray_text: bool,
     /// The steps in which a card was seen with an answer.
     pub answered: BTreeSet<Step>,
     /// The number of risks, which a worker may still be updating.
@@ -249,6 +251,7 @@ impl Session {
             4 * words.split('-').filter(|word| seen.contains(word)).count() >= 3 * words.split('-').count()
         };
         self.cards.select(self.cards.card.rows.iter().position(is_in_sight).unwrap_or(0));
+        self.mirror_guide();
     }
 
     /// Asks for a few fields on one card.

@@ -15,9 +15,9 @@ const SYSTEMS: [&str; 6] = [
     "shop -> rabbitmq -> packer",
 ];
 const TYPED: [&str; 8] = ["3", "2 s", "400/s", "40 GB", "20%", "east", "accept: It is rare", "change: Cap it"];
-/// Their answers name other parts or phases, or another product.
+/// Their answers name other parts or phases or another product, or join two risks.
 const STRUCTURAL: [&str; 10] =
-    ["Parts", "Product", "Kind", "Regions", "Requests", "Locks", "Transactions", "Phases", "Changes", "Name"];
+    ["Parts", "Product", "Regions", "Requests", "Locks", "Transactions", "Phases", "Changes", "Name", "Check"];
 
 struct Dice(u64);
 
@@ -82,7 +82,9 @@ fn no_row_in_sight_moves_or_leaves_and_new_ones_appear_below_the_cursor() {
                 let start = dice.below(TYPED.len());
                 let mut texts = option.into_iter().chain(TYPED.into_iter().cycle().skip(start).take(TYPED.len()));
                 let Some(text) = texts.find(|text| row.answer(session.doc.brief(), text).is_ok()) else { continue };
-                if STRUCTURAL.contains(&row.header) || ["move up", "edit"].contains(&text) {
+                // A store without a replica has no settings for one.
+                let is_other_part = row.question.starts_with("What kind") || row.header == "Replicas" && text == "1";
+                if STRUCTURAL.contains(&row.header) || is_other_part || ["move up", "edit"].contains(&text) {
                     continue;
                 }
                 session.cards.select(session.cards.card.rows.iter().position(|own| own.key() == row.key()).unwrap());

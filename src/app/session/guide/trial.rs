@@ -17,7 +17,7 @@ pub(crate) struct Trial {
     pub remark: String,
     /// How the typed text is read, where the value would not show it.
     pub reading: String,
-    /// What an unfinished formula lacks. The results are then those of the last finished one.
+    /// The part that an unfinished formula lacks. The results are then those of the last finished one.
     pub hint: String,
     /// The results of the rows that it changes, by their keys, and whether each is a problem.
     pub results: foldhash::HashMap<String, (String, bool)>,

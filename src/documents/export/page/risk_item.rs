@@ -9,7 +9,7 @@ use crate::documents::export::escape::{code, markdown};
 use crate::evaluation::assessment::ranking::Entry;
 use crate::evaluation::assessment::risks::Risk;
 use crate::evaluation::flows::Story;
-use crate::evaluation::numbers::checks::{Check, Standing, with_changes};
+use crate::evaluation::numbers::checks::{Check, Standing, percent, with_changes};
 use crate::evaluation::rules::{CONTRADICTED, Topic};
 use crate::model::brief;
 use crate::text::{Authored, Phrase, phrase};
@@ -71,7 +71,13 @@ fn comparison(check: &Check) -> Option<Phrase> {
     if let Standing::Open(why) | Standing::Absent(why) = &check.standing {
         return Some(why.into());
     }
-    Some(check.against_limit(check.decisive()?))
+    let decisive = check.decisive()?;
+    let mut text = check.against_limit(decisive);
+    // A scenario must not hide that the stated values miss the limit too.
+    if let Some(plain) = check.other_misses().find(|own| own.is_at_peak() && !decisive.is_at_peak()) {
+        text += &phrase!("; even without that, it needs {} of the limit", percent(plain.usage));
+    }
+    Some(text)
 }
 
 /// Empty if the text of the author has both numbers.

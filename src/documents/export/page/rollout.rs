@@ -33,7 +33,7 @@ fn unplanned(p: &Page<'_>) -> String {
         return String::new();
     }
     format!(
-        "**No phase waits for the {} {}.**",
+        "**No phase is named for the {} {}.**",
         agree(numbers.len(), "fix of risk", "fixes of risks"),
         join(&numbers, "and")
     )

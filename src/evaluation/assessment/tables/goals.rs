@@ -149,12 +149,16 @@ fn for_workload(w: &System<'_>, id: &str) -> Phrase {
 fn load(x: &WorkloadView<'_>) -> Option<Phrase> {
     let stated = x.stated();
     let peak = (*stated.rate_peak())?;
-    let mut text = phrase!("{} requests{}", show_number(peak.number()), peak.suffix());
+    let noun = if peak.number() == 1.0 { "request" } else { "requests" };
+    let mut text = phrase!("{} {noun}{}", show_number(peak.number()), peak.suffix());
     text.extend(stated.req_bytes().as_ref().and_then(|size| size.p50).map(|size| phrase!(" of {size}")));
     text += &for_workload(x.system(), x.id);
     let reads = stated.mix().as_ref().and_then(|mix| mix.read).filter(|reads| reads.get() > 0.0 && reads.get() < 1.0);
     text.extend(reads.map(|reads| phrase!(", {} reads", percent(reads.get()))));
-    text.extend(stated.rate_avg().filter(|mean| *mean != peak).map(|mean| phrase!(", mean {mean}")));
+    if let Some(mean) = stated.rate_avg().filter(|mean| *mean != peak) {
+        let number = if mean.number() >= 1000.0 { mean.number().round() } else { mean.number() };
+        text += &phrase!(", mean {}{}", show_number(number), mean.suffix());
+    }
     let hot = crate::evaluation::numbers::served::hot_share(std::iter::once(x.clone()));
     text.extend((hot >= 0.01).then(|| phrase!(", {} for one key", percent(crate::text::number::rounded(hot, 2)))));
     if let Some(Burst { ratio: Some(ratio), length: Some(length), .. }) = stated.burst() {

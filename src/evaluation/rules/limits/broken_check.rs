@@ -73,7 +73,9 @@ fn advice(w: &System<'_>, check: &Check, worst: &Outcome) -> String {
             let changes = format!("{} {}", agree(names.len(), "change", "changes"), listed(&names, 4));
             format!("make the {}; with all changes, its use is {usage}", changes.trim_end())
         }
-        Standing::Broken => format!("{plain}; the stated changes are not enough ({usage})"),
-        Standing::Open(_) | Standing::Absent(_) => plain,
+        Standing::Broken if after.outcome.usage != worst.usage => {
+            format!("{plain}; the stated changes are not enough ({usage})")
+        }
+        Standing::Broken | Standing::Open(_) | Standing::Absent(_) => plain,
     }
 }

@@ -50,7 +50,7 @@ pub(super) fn rows(w: &System<'_>) -> Vec<Row> {
             own.push(of_value(b, value, result, question).nested());
         }
         own.extend(template.and_then(|template| templates::term_adder(template, *id)));
-        own.push(test(b, *id));
+        own.extend([test(b, *id), goal(b, *id)]);
         rows.extend(own.into_iter().map(|row| row.drawn(View::Check(place))));
     }
     rows.extend(left.into_values().take(MOST).map(|(value, result)| of_value(b, value, result, None)));
@@ -101,6 +101,19 @@ fn test(b: &Brief, id: Id) -> Row {
     Row { takes_formula: true, ..row }.ranked(rank)
 }
 
+/// The document lists it with the result of the check.
+fn goal(b: &Brief, check: Id) -> Row {
+    let stated = b.goal.iter().find(|(_, goal)| goal.checks.elements().any(|own| **own == *check));
+    let id = stated.map_or_else(|| parts::free_id(b, "goal", &check), |(id, _)| id.to_string());
+    let (at, is_new) = (format!("goal.{id}"), stated.is_none());
+    let row = Row::field(b, format!("{at}.text"), "Goal", format!("Which goal does this limit decide ({check})?"))
+        .expecting("its words for the table of goals, such as The file reaches the bank by 04:00")
+        .identified(format!("goal/check.{check}"))
+        .owning([at.clone()])
+        .then(move |draft, _| if is_new { draft.set(&format!("{at}.checks"), vec![check.text()]) } else { Ok(()) });
+    row.optional().nested().ranked(Rank::Shown)
+}
+
 pub(super) fn enter_test(draft: &mut Draft, path: &str, text: &str) -> Result<(), Error> {
     let test = Test::parse(text).map_err(|mistake| formulas::refusal(&mistake))?;
     formulas::ask_for_names(draft, &test.usage)?;
@@ -117,16 +130,15 @@ pub(super) fn enter_value(draft: &mut Draft, name: &str, text: &str) -> Result<(
     if formula.as_number().is_none()
         && let Some(answer) = formulas::result(&System::new(&draft.brief), name)
     {
-        draft.readings.push(format!("= {}", answer.shown));
+        draft.readings.push(format!("{name} = {}", answer.shown));
     }
     Ok(())
 }
 
-/// A number without its unit would fit now, and make a later answer the mistake.
-fn require_unit(question: &Question, text: &str) -> Result<(), Error> {
-    let dimension = |text: &str| Formula::parse(text).ok()?.as_number()?.dimension;
+/// A wrong unit would fit now, and make a later answer the mistake.
+fn require_unit(question: &Question, brief: &Brief, text: &str) -> Result<(), Error> {
     let Some(wanted) = question.dimension().filter(|own| *own != Dimension::NUMBER) else { return Ok(()) };
-    match dimension(text) {
+    match formulas::result(&System::new(brief), text).and_then(|answer| answer.quantity.dimension) {
         Some(own) if own == Dimension::NUMBER || own.time != wanted.time => {
             Err(Error::unexpected(text, format!("{}, such as {}", wanted.words(), question.example[0])))
         }
@@ -152,7 +164,9 @@ fn of_value(b: &Brief, value: &NamedValue, result: Option<String>, question: Opt
     let cleared = name.clone();
     let row = row
         .takes(format!("a number or a formula, such as {example}"), move |draft, text| {
-            question.map_or(Ok(()), |question| require_unit(question, text))?;
+            if let Some(question) = question {
+                require_unit(question, &draft.brief, text)?;
+            }
             enter_value(draft, &name, text)
         })
         .clearing(move |draft, _| clear_value(draft, &cleared));

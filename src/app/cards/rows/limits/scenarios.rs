@@ -2,13 +2,14 @@
 
 use crate::app::cards::PAGE;
 use crate::app::cards::rows::prelude::*;
-use crate::app::cards::rows::sets::Set;
+use crate::app::cards::rows::sets::{self, Set};
 use crate::evaluation::numbers::checks::{percent, worksheet};
 use crate::evaluation::promises::tolerated_event;
 use crate::evaluation::questions::graph::short_id;
 use crate::model::brief::OwnScenario;
 
 const GROWTH: &str = "at twice the load";
+const SLOW: &str = "if a dependency is slow";
 
 pub(super) fn rows(w: &System<'_>) -> Vec<Row> {
     let b = w.written();
@@ -21,7 +22,7 @@ pub(super) fn rows(w: &System<'_>) -> Vec<Row> {
         .titled("Add a scenario: growth, a slow dependency, ...")
         .offers(&[
             (GROWTH, "All rates are doubled"),
-            ("if a dependency is slow", "You choose the time that grows"),
+            (SLOW, "You choose the time that grows"),
             ("on the busiest day", "You choose the values that differ"),
         ])
         .takes("its words, such as on 28 February", add)
@@ -59,12 +60,14 @@ fn of_scenario(w: &System<'_>, id: Id, scenario: &OwnScenario) -> Vec<Row> {
         .ranked(Rank::Shown);
     let result = usage.map_or_else(|| "no effect yet".to_owned(), |usage| format!("up to {}", percent(usage)));
     let mut rows = vec![Row { result, is_bad: usage > Some(1.0), ..name }];
-    rows.extend(
-        Set { path: format!("{at}.set"), stated: scenario.set.as_ref(), words: words.clone(), foremost: Vec::new() }
-            .rows(b),
-    );
-    let load = field("load", "Load", format!("By which factor are the rates of the workloads higher {words}?"))
-        .offers(&[("1.5", "Half as much again"), ("2", "Twice the peak"), ("10", "Ten times the peak")]);
+    let foremost = if words == SLOW { sets::times(b) } else { Vec::new() };
+    let set = Set { path: format!("{at}.set"), stated: scenario.set.as_ref(), words: words.clone(), foremost };
+    rows.extend(set.rows(b));
+    let load = field("load", "Load", format!("By which further factor are all rates multiplied {words}?")).offers(&[
+        ("1.5", "Half as much again"),
+        ("2", "Twice the peak"),
+        ("10", "Ten times the peak"),
+    ]);
     rows.push(load.optional().nested());
     let mut during = field("during", "During", format!("Which failure happens at the same time, {words}?"));
     for failure in w.failures().filter(|failure| failure.stated().mode().is_some()) {

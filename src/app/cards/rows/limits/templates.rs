@@ -25,7 +25,10 @@ fn add(draft: &mut Draft, text: &str) -> Result<(), Error> {
     }
     if Test::is_meant(text) {
         let id = parts::free_id(&draft.brief, "check", "own");
-        return enter_test(draft, &format!("check.{id}.test"), text);
+        let named = text.rsplit_once(" = ").or_else(|| text.rsplit_once(": "));
+        let (words, test) = named.filter(|(words, _)| !Test::is_meant(words)).unwrap_or(("", text));
+        enter_test(draft, &format!("check.{id}.test"), test.trim())?;
+        return if words.is_empty() { Ok(()) } else { draft.set(&format!("check.{id}.text"), words.trim()) };
     }
     let Some((name, formula)) = text.split_once('=') else {
         return Err(Error::unexpected(text, "a template, NAME = FORMULA, or NEED <= LIMIT"));

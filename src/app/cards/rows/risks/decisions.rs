@@ -16,6 +16,7 @@ use crate::evaluation::numbers::checks::live::filled;
 use crate::evaluation::numbers::checks::usage_with_changes;
 use crate::evaluation::numbers::sizing::{self, sizing};
 use crate::evaluation::rules::dismissed::reports;
+use crate::model::brief::Change;
 use crate::text::clip::clip;
 use crate::text::{Authored, phrase};
 
@@ -227,29 +228,38 @@ fn as_change(w: &System<'_>, risk: &Risk) -> Option<toml::Table> {
 
 /// The cause and the check of a risk that the author has added.
 fn measure(b: &Brief, entry: &Entry<'_>) -> Vec<Row> {
-    let Some((id, own)) = entry.own.filter(|(_, own)| own.findings.is_none() && own.headline.is_some()) else {
+    let Some((id, _)) = entry.own.filter(|(_, own)| own.findings.is_none() && own.headline.is_some()) else {
         return Vec::new();
     };
-    let cause = Row::field(b, format!("risk.{id}.text"), "Cause", format!("How does the risk {id} come about?"));
+    let cause =
+        Row::field(b, format!("risk.{id}.text"), "Cause", format!("How does risk {} come about?", entry.number));
     let mut rows = vec![cause.expecting("a sentence").optional().nested()];
-    let mut check = Row::field(b, format!("risk.{id}.checks"), "Check", format!("Which limit measures the risk {id}?"));
+    let mut check =
+        Row::field(b, format!("risk.{id}.checks"), "Check", format!("Which limit measures risk {}?", entry.number));
     for (name, stated) in &b.check {
         check.choices.push(Choice::new(name.text(), stated.text.as_deref().unwrap_or("Your check")));
     }
     if !b.check.is_empty() {
         rows.push(check.expecting("").optional().nested());
     }
-    if own.accepted.is_some() || entry.is_addressed() {
-        for row in &mut rows {
-            row.rank = Rank::Shown;
-        }
-    }
     rows
+}
+
+/// Its first words, unless another change begins with them too.
+fn name_of_change(b: &Brief, id: Id) -> String {
+    let words = |change: &Change| change.after.as_deref().map(|text| clip(text, 40));
+    match b.change.get(&id).and_then(words) {
+        Some(own) if b.change.values().filter(|other| words(other).as_ref() == Some(&own)).count() == 1 => {
+            format!("\"{own}\"")
+        }
+        _ => id.to_string(),
+    }
 }
 
 fn change(b: &Brief, id: Id, entry: &Entry<'_>, limit: Option<&sizing::Row>) -> Vec<Row> {
     let at = format!("change.{id}");
-    let action = Row::field(b, format!("{at}.after"), "Change", format!("What does the change {id} do?"))
+    let name = name_of_change(b, id);
+    let action = Row::field(b, format!("{at}.after"), "Change", format!("What does the change {name} do?"))
         .owning([at.clone()])
         .ranked(Rank::Shown)
         .nested();
@@ -259,7 +269,7 @@ fn change(b: &Brief, id: Id, entry: &Entry<'_>, limit: Option<&sizing::Row>) -> 
     let has_figure = !foremost.is_empty();
     let stated = b.change.get(&id).and_then(|change| change.set.as_ref());
     let mut rows = vec![action];
-    rows.extend(Set { path: format!("{at}.set"), stated, words: format!("with the change {id}"), foremost }.rows(b));
+    rows.extend(Set { path: format!("{at}.set"), stated, words: format!("with the change {name}"), foremost }.rows(b));
     if !has_figure && let Some(adder) = rows.last_mut() {
         adder.rank = Rank::More;
     }

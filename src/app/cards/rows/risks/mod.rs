@@ -48,8 +48,9 @@ fn questions(facts: &Assessment, w: &System<'_>) -> Vec<Row> {
     let mut rows: Vec<Row> = Vec::new();
     let mut add = |text: &str, paths: &[String]| {
         let mut found = missing::rows_for(b, facts, paths);
-        found.retain(|row| row.value.is_empty() && rows.iter().all(|known| known.key() != row.key()));
+        found.retain(|row| row.value.is_empty());
         let has_rows = !found.is_empty();
+        found.retain(|row| rows.iter().all(|known| known.key() != row.key()));
         for row in found.into_iter().take(FIELDS) {
             let trace = row.question.clone();
             let note = format!("{text} {}", if text == row.question { "" } else { &row.question });
