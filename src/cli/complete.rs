@@ -18,12 +18,12 @@ use crate::app::store::is_brief;
 use crate::collect::CollectVec;
 use crate::evaluation::assessment;
 use crate::evaluation::numbers::NUMBERS;
-use crate::evaluation::questions::table::QUESTIONS;
 use crate::evaluation::reference::{PAGES, glossary};
 use crate::evaluation::rules::{FindingSummary, RULES, Severity};
 use crate::model::brief::path::{Named, named};
 use crate::model::brief::{Brief, Field, Symptom, Trigger, Ty};
 use crate::model::templates::PRESETS;
+use crate::released::questions::table::QUESTIONS;
 
 /// The variable by which a script asks for completions; it holds the name of the shell.
 pub const VARIABLE: &str = "DSBENCH_COMPLETE";

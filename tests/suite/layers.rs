@@ -45,22 +45,27 @@ const LAYERS: &[(&str, &str)] = &[
         "assessment",
         "flows templates brief formulas system numbers simulation rules promises plan questions model_check/claims",
     ),
+    // Stored answers, documents and scripts name the old questions.
+    ("released/questions", ""),
     ("scan", "brief system rules secrets import assessment"),
     ("decision", "brief formulas system numbers simulation rules promises model_check/claims assessment"),
     (
         "export",
         "flows brief formulas model_check/models system numbers reference rules promises questions diagnose coverage \
-         model_check/claims simulation assessment decision map plan",
+         model_check/claims simulation assessment decision map plan released/questions",
     ),
     ("generate", "brief formulas model_check/models system numbers rules assessment decision export"),
     ("review/handoff", "brief model_check/models system numbers rules promises coverage model_check/claims"),
     ("review", "brief system numbers rules promises assessment export review/handoff"),
     ("store", "brief import secrets traces"),
-    ("cards", "brief geography system numbers map rules promises plan questions assessment decision"),
+    (
+        "cards",
+        "brief geography system numbers map rules promises plan questions assessment decision released/questions",
+    ),
     (
         "report",
         "cards flows templates brief formulas model_check/models system numbers reference rules promises questions diagnose import coverage \
-         whatif model_check/claims assessment decision export review/handoff review scan simulation generate plan",
+         whatif model_check/claims assessment decision export review/handoff review scan simulation generate plan released/questions",
     ),
     (
         "tasks",
@@ -85,7 +90,7 @@ const LAYERS: &[(&str, &str)] = &[
     (
         "cli",
         "cards flows templates brief formulas model_check/models system numbers reference rules promises questions diagnose import whatif \
-         model_check/claims assessment decision export review/handoff review store report tui scan simulation generate tasks mcp geography plan",
+         model_check/claims assessment decision export review/handoff review store report tui scan simulation generate tasks mcp geography plan released/questions",
     ),
     ("api", "flows brief model_check/models system numbers rules promises import model_check/claims assessment export"),
 ];

@@ -167,7 +167,7 @@ impl Row {
             // A row that has refused a product of plain numbers cannot tell what its factors count.
             match self.formula_in(&draft.brief, text) {
                 Some(formula) if !matches!(why, Error::Malformed { .. }) || !formula.names().is_empty() => {
-                    self.take_formula(draft, &formula)?
+                    self.take_formula(draft, &formula)?;
                 }
                 _ => self.take(draft, Some(self.option_begun(text).ok_or(why)?), text)?,
             }

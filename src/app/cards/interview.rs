@@ -185,7 +185,9 @@ pub(crate) fn apply_answers(
 
 fn apply_to(facts: &Assessment, document: &serde_json::Value) -> Result<Applied, Vec<questions::Error>> {
     let figure = |id: &str, place: &str| facts.figure(id, place);
-    askuser::apply_with(&facts.known(facts.brief(), &figure), &Walk::default(), document, &Rows(facts))
+    let (known, walk) = (facts.known(facts.brief(), &figure), Walk::default());
+    let old = crate::released::questions::askuser::every_step(&known, &walk);
+    askuser::apply_with(&known, &walk, &old, document, &Rows(facts))
 }
 
 fn unknown_questions(outcome: &Result<Applied, Vec<questions::Error>>) -> Vec<&str> {

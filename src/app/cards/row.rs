@@ -9,8 +9,9 @@ use super::{Time, typed};
 use crate::collect::CollectVec;
 use crate::evaluation::questions::step::covers;
 use crate::evaluation::questions::writes::same;
-use crate::evaluation::questions::{QUESTIONS, Question, graph};
+use crate::evaluation::questions::{Question, graph};
 use crate::model::brief::{Brief, Error, Id, Skipped, Ty, Value, field_at};
+use crate::released::questions::QUESTIONS;
 
 /// The limit of AskUserQuestion. Further choices can be typed.
 const LISTED: usize = 4;

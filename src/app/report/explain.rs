@@ -75,7 +75,7 @@ fn look_up(id: &str) -> Option<Explanation> {
     if let Some(page) = page(id).or_else(|| page(head)) {
         return text(page.singular(), page.read());
     }
-    if let Some(q) = crate::evaluation::questions::find(head) {
+    if let Some(q) = crate::released::questions::find(head) {
         return text("question", question(q));
     }
     if let Some(page) = number(head).and_then(|n| page(n.id)).or_else(|| page(tree(head)?.id)) {

@@ -9,10 +9,10 @@ use crate::app::report::explain::{FieldEntry, report};
 use crate::cli::{Context, Failure, Out, Outcome, Style, Verdict, complete};
 use crate::collect::CollectVec;
 use crate::evaluation::numbers::NUMBERS;
-use crate::evaluation::questions::table::QUESTIONS;
 use crate::evaluation::reference::terms::{self, Term};
 use crate::evaluation::reference::{PAGES, Page, glossary};
 use crate::order::Order;
+use crate::released::questions::table::QUESTIONS;
 
 pub use crate::app::report::explain::with_names;
 

@@ -10,12 +10,12 @@ use super::plain;
 use super::source::Source;
 use crate::collect::CollectVec;
 use crate::evaluation::numbers::Figure;
-use crate::evaluation::questions::QUESTIONS;
 use crate::model::brief::record::{Ty, in_prose};
 use crate::model::brief::{Need, Value, field_at, split_number};
 use crate::model::system::fact::{Input, Show};
 use crate::model::system::provenance::assumed_in;
 use crate::model::system::{FieldRef, Known, Origin, Shown};
+use crate::released::questions::QUESTIONS;
 
 /// Formats a value as written, but with keywords in prose and shares in per cent.
 pub fn value_text(ty: &Ty, value: &Value) -> String {

@@ -4,10 +4,10 @@
 use super::{
     entry,
     facts::{Known, entity_of},
-    flow::{Done, Record, Walk},
     free_text,
     record::{Choice, EntryKind},
     step::{State, Step, covers},
+    walk::{Done, Record, Walk},
     writes::{self, Planned, What},
 };
 use crate::collect::CollectVec;

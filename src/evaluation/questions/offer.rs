@@ -19,7 +19,7 @@ impl Choice {
 }
 
 impl Question {
-    pub(super) fn offers_designs(&self) -> bool {
+    pub(crate) fn offers_designs(&self) -> bool {
         self.options.iter().any(|option| option.design().is_some())
     }
 }

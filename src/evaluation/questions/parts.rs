@@ -107,7 +107,7 @@ fn region(brief: &Brief, position: usize, unnamed: &str) -> String {
 }
 
 /// Whether the replicas of a dataset are placed in several regions, or where a chosen option says.
-pub(super) fn is_designed(brief: &Brief, dataset: &str) -> bool {
+pub(crate) fn is_designed(brief: &Brief, dataset: &str) -> bool {
     let replication = brief.dataset.get(dataset).and_then(|d| d.replication.as_ref());
     let zones = replication.and_then(|r| r.placement.as_deref()).unwrap_or_default();
     let mut regions = zones.iter().filter_map(|zone| zone.split('/').next());

@@ -58,8 +58,7 @@ impl Question {
     pub(crate) fn only_adds(&self) -> bool {
         self.settled == "false"
             || self.offers_designs()
-            || self.other.writes.iter().any(|path| path.starts_with("phase."))
-                && self.asked_when == super::table::ABOUT_A_CHANGE
+            || self.other.writes.iter().any(|path| path.starts_with("phase.")) && self.asked_when == ABOUT_A_CHANGE
     }
 
     /// The fields that few questions need; the records fill in the rest.
@@ -422,3 +421,5 @@ impl Write {
         Self { pick: Some(condition), ..self }
     }
 }
+
+pub(crate) const ABOUT_A_CHANGE: &str = r#"brief.trigger is "change""#;

@@ -196,8 +196,11 @@ fn a_typed_test_takes_its_words_and_a_goal() {
         app.paste(line);
         walk(&mut app, "<cr>");
         answer(&mut app, "+Which goal = A full node fits its memory");
-        let document = dsbench::export::unwrapped(&document(&app));
-        assert_has(&document, &["Memory of a node", "A full node fits its memory", "5 GB, against 16 GB"]);
+        let document = document(&app);
+        assert_has(
+            &dsbench::export::unwrapped(&document),
+            &["Memory of a node", "A full node fits its memory", "5 GB, against 16 GB"],
+        );
     }
 }
 

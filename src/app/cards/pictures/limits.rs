@@ -78,7 +78,7 @@ pub(super) fn of(w: &System<'_>, view: Option<View>, cells: usize) -> Option<Pic
 
 fn of_check(w: &System<'_>, check: &Check, cells: usize) -> Picture {
     let (Some(worst), Standing::Kept | Standing::Broken) = (&check.worst, &check.standing) else {
-        let test = w.written().check.get(&**check.at.name()).and_then(|own| own.test.as_ref());
+        let test = w.written().check.get(check.at.name()).and_then(|own| own.test.as_ref());
         let mut lines = test.map(|test| wrapped(test.text(), Tone::Plain, cells)).unwrap_or_default();
         if let Standing::Open(why) | Standing::Absent(why) = &check.standing {
             lines.extend(wrapped(&format!("Open: {}.", why.replace('`', "")), Tone::Muted, cells));

@@ -1,6 +1,5 @@
 //! The Guide screen: one card at a time, whose picture follows the highlighted or typed answer.
 
-pub mod ask;
 mod input;
 mod layout;
 mod listing;
@@ -8,6 +7,9 @@ pub mod prefetch;
 #[cfg(test)]
 mod tests;
 mod trial;
+
+#[doc(hidden)]
+pub use crate::released::asking as ask;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

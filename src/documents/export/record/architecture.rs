@@ -7,11 +7,11 @@ use crate::documents::export::block::{Block, Table};
 use crate::documents::export::cell::{field, known, stated};
 use crate::documents::export::escape::{code, markdown};
 use crate::documents::export::rest::Place;
-use crate::evaluation::questions::QUESTIONS;
 use crate::evaluation::questions::record::{Act, Literal};
 use crate::evaluation::rules::Severity;
 use crate::evaluation::rules::required::state;
 use crate::model::brief::record::in_prose;
+use crate::released::questions::QUESTIONS;
 use crate::text::count;
 
 /// The summary table, below a banner that counts the missing answers and errors of a draft.

@@ -7,9 +7,9 @@ use crate::evaluation::questions::{
     Error,
     condition::Facts,
     facts::{Known, entity_of},
-    flow::{Done, Walk},
     record::OptionSet,
     step::{State, Step},
+    walk::{Done, Walk},
     writes::{self, What},
 };
 

@@ -14,11 +14,11 @@ use super::{
     Error, answer_text, current_answer, entry,
     error::each,
     facts::{Known, entity_of},
-    flow::{Done, Record, Walk},
     free_text::{self, Reading},
     record::{Choice, EntryKind},
     skeleton,
     step::{Step, covers},
+    walk::{Done, Record, Walk},
     writes::{Planned, What},
 };
 use crate::text::clip::head;

@@ -2,22 +2,17 @@
 
 use serde_json::{Map, Value};
 
-use crate::collect::CollectVec;
 use crate::evaluation::questions::{
     Error,
     answer::{Answered, remarked},
     answer_text::{no_answer, understand},
     facts::Known,
-    fields,
-    flow::{Walk, steps_of},
-    legacy_texts::former,
     names::Names,
     record::Scope,
-    step::{State, Step},
-    table::QUESTIONS,
+    step::Step,
+    walk::Walk,
 };
 use crate::model::brief::{Brief, Edit};
-use crate::order::Order;
 
 /// The result of a set of answers.
 #[derive(Debug, Clone, Default)]
@@ -32,12 +27,6 @@ pub struct Applied {
     pub refused: Vec<Error>,
     /// Messages for the user.
     pub says: Vec<String>,
-}
-
-/// Reads answers for a brief. An error where the document has another shape, or where there are answers and none is
-/// taken.
-pub fn apply_answers(known: &Known, walk: &Walk, document: &Value) -> Result<Applied, Vec<Error>> {
-    apply_with(known, walk, document, &())
 }
 
 /// An answer with the key and the header of its question, and the brief as it leaves it.
@@ -57,9 +46,11 @@ pub(crate) trait Further {
 
 impl Further for () {}
 
+/// `all` has the steps that can be answered, each with its text.
 pub(crate) fn apply_with(
     known: &Known,
     walk: &Walk,
+    all: &[(String, Step)],
     document: &Value,
     further: &dyn Further,
 ) -> Result<Applied, Vec<Error>> {
@@ -83,7 +74,6 @@ pub(crate) fn apply_with(
     if let Some(said) = root.get("response").and_then(Value::as_str).filter(|s| !s.trim().is_empty()) {
         out.says.push(format!("the answer contains a reply instead of a choice and was not applied: {}", said.trim()));
     }
-    let all = every_step(known, walk);
     let mut work = known.brief.clone();
     let mut renames: Vec<(String, String)> = Vec::new();
     for (text, value) in answers {
@@ -150,44 +140,6 @@ fn unanswered(text: &str, value: &Value, notes: &Map<String, Value>) -> Option<S
     };
     let note = annotation(notes, text, "notes").map(|n| format!(": {n}")).unwrap_or_default();
     Some(format!("{text} ({why}){note}"))
-}
-
-/// Every step of every question with its text and the one of the first release, as on the full path and as on the quick
-/// path.
-fn every_step(known: &Known, walk: &Walk) -> Vec<(String, Step)> {
-    let mut steps: Vec<Step> = Vec::new();
-    for question in QUESTIONS {
-        let paths = if question.scope == Scope::Brief { &["full"][..] } else { &["full", "quick"] };
-        for path in paths {
-            let asked = steps_of(known, walk, question, path);
-            // A follow-up may be answered in the same document as its question.
-            for set in question.sets.iter().filter(|s| s.follows() && s.scope.is_none()) {
-                steps.extend(asked.iter().map(|s| Step::follow_up(known, question, set, s.names.clone())));
-            }
-            steps.extend(asked);
-        }
-    }
-    steps.extend(
-        [false, true]
-            .into_iter()
-            .flat_map(|again| [fields::steps(known, again), fields::optional(known, again)].concat()),
-    );
-    steps.extend(crate::evaluation::questions::required::steps(known, walk));
-    steps.extend(crate::evaluation::questions::change::measurements(known));
-    // Where two share a text, the one that is open is meant.
-    steps.order_by_key(|s| s.state != State::Open);
-    let before = |s: &Step| {
-        let texts = [former(s.template()).unwrap_or(s.template()), s.template()]
-            .map(|text| text.replace("{chain}", "{former_chain}"));
-        let texts = texts
-            .into_iter()
-            .chain([s.template().replace("{chain}", "{service_chain}")])
-            .chain(fields::former_text(s))
-            .filter(|text| text != s.template() && s.names.also.is_empty());
-        texts.map(|text| (s.names.fill(known.brief, &text), s.clone())).collect_vec()
-    };
-    let former = steps.iter().flat_map(before).collect_vec();
-    steps.into_iter().map(|s| (s.text(known.brief), s)).chain(former).collect_vec()
 }
 
 fn unknown<'a>(text: &str, all: impl Iterator<Item = &'a str>) -> Error {

@@ -1,16 +1,11 @@
 //! The AskUserQuestion shape: questions out as its input, answers in from its output. The shape belongs to the client,
 //! so it is written exactly as published, without a schema name of ours.
 
-mod batch;
 mod inward;
 mod outward;
 
 pub use super::answer_text::RECOMMENDED;
-pub use batch::batch;
-pub use inward::{Applied, apply_answers};
+pub use inward::Applied;
 pub(crate) use inward::{Further, Taken, apply_with};
 pub(crate) use outward::{Asked, Offered};
 pub use outward::{PreviewOf, questions_json};
-
-#[cfg(test)]
-mod tests;

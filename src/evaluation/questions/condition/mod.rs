@@ -10,7 +10,8 @@ mod lexer;
 mod parser;
 mod words;
 
-use std::{collections::HashMap, sync::OnceLock};
+use std::collections::BTreeMap;
+use std::sync::{PoisonError, RwLock};
 
 use crate::collect::CollectVec;
 
@@ -135,29 +136,14 @@ pub enum Datum {
 }
 
 /// The parsed form of a condition of the registry; parsed with all others on first use.
-/// `None` for text that is not part of the registry or does not parse (a test proves that every one does).
+/// `None` for a text that does not parse (a test proves that each one of the questions does).
 pub fn parsed(text: &'static str) -> Option<&'static Expr> {
-    static ALL: OnceLock<HashMap<&'static str, Expr>> = OnceLock::new();
-    ALL.get_or_init(|| all_texts().into_iter().filter_map(|t| parse(t).ok().map(|e| (t, e))).collect()).get(text)
-}
-
-/// Every condition text of the registry.
-pub fn all_texts() -> Vec<&'static str> {
-    let mut out = super::quick::conditions().chain(super::required::GUIDED.map(|(_, when)| when)).collect_vec();
-    for q in super::table::QUESTIONS {
-        out.extend([q.asked_when, q.settled]);
-        out.extend(q.recommend.iter().filter_map(|r| r.when));
-        for set in q.sets {
-            out.extend(set.when.into_iter().chain((!set.settled.is_empty()).then_some(set.settled)));
-            out.extend(set.recommend.iter().filter_map(|r| r.when));
-        }
-        let writes =
-            q.options.iter().flat_map(|o| o.writes.iter().chain(o.with.iter().copied().flatten())).chain(q.uses);
-        out.extend(writes.flat_map(|w| w.when.into_iter().chain(w.pick)));
+    static ALL: RwLock<BTreeMap<&'static str, Option<&'static Expr>>> = RwLock::new(BTreeMap::new());
+    if let Some(known) = ALL.read().unwrap_or_else(PoisonError::into_inner).get(text) {
+        return *known;
     }
-    out.sort_unstable();
-    out.dedup();
-    out
+    let mut all = ALL.write().unwrap_or_else(PoisonError::into_inner);
+    *all.entry(text).or_insert_with(|| Some(Box::leak(Box::new(parse(text).ok()?))))
 }
 
 #[cfg(test)]

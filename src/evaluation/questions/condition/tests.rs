@@ -58,7 +58,7 @@ fn truth(facts: &str, condition: &str) -> Truth {
 
 #[test]
 fn every_condition_of_the_registry_parses() {
-    let texts = all_texts();
+    let texts = crate::released::questions::condition::all_texts();
     assert!(texts.len() > 90, "only {} conditions found", texts.len());
     for text in texts {
         parse(text).unwrap_or_else(|e| panic!("{text}: {e}"));

@@ -1,7 +1,7 @@
 //! The text of the question about each field, and the meaning of the values that it offers.
 
 /// The words for one field.
-pub(super) struct Wording {
+pub(crate) struct Wording {
     /// The path without the names of entities.
     field: &'static str,
     /// `{subject}` is the entity, or each of several.
@@ -21,7 +21,7 @@ impl Wording {
     }
 }
 
-pub(super) fn find(field: &str) -> Option<&'static Wording> {
+pub(crate) fn find(field: &str) -> Option<&'static Wording> {
     // All rows of a list share a wording.
     let row = field.split_once('[').and_then(|(list, rest)| Some(format!("{list}{}", rest.split_once(']')?.1)));
     WORDINGS.iter().find(|wording| wording.field == row.as_deref().unwrap_or(field))

@@ -1,8 +1,8 @@
 //! Free texts, good and bad, on the skeleton of a new brief.
 
 use super::*;
-use crate::evaluation::questions::{facts::Known, flow, names::Names, record::Scope, skeleton, table::QUESTIONS};
 use crate::model::brief::Brief;
+use crate::released::questions::{facts::Known, flow, names::Names, record::Scope, skeleton, table::QUESTIONS};
 
 fn brief() -> Brief {
     crate::model::brief::read(&skeleton::skeleton("early_design", "Test")).unwrap()

@@ -44,7 +44,7 @@ pub(super) fn rows(facts: &Assessment) -> Vec<Row> {
             own.extend(change(w.written(), *id, entry, limit));
         }
         let view = match (entry.checks.first(), limit) {
-            (Some(check), _) => w.written().check.get_index_of(&**check.at.name()).map(View::Check),
+            (Some(check), _) => w.written().check.get_index_of(check.at.name()).map(View::Check),
             (None, limit) => limit.map(|row| View::Limit(Id::from(&*row.id()))),
         };
         rows.extend(own.into_iter().map(|row| Row { view, ..row }));
