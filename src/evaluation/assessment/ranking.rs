@@ -90,7 +90,9 @@ impl<'a> Entry<'a> {
             return true;
         }
         match (self.own, &change.set) {
-            (Some((id, _)), _) if change.r#for.is_some() => change.is_for(id),
+            (Some((id, _)), _) if change.is_for(id) => true,
+            // A table without words only holds the place of a calculated risk.
+            (Some((_, own)), _) if change.r#for.is_some() && (own.headline.is_some() || own.text.is_some()) => false,
             (_, Some(set)) => self.checks.iter().any(|check| is_mended_by(w, check, set)),
             (_, None) => false,
         }

@@ -123,3 +123,10 @@ fn phases_are_named_by_their_shares_or_in_words() {
         assert_eq!((brief.phase.len(), brief.get(&format!("phase.{id}.share"))), (3, Some(share.into())));
     }
 }
+
+#[test]
+fn the_columns_stand_in_the_order_in_which_the_cursor_meets_them() {
+    let mut app = begun(NEW, "Which parts = api -> sqs -> worker");
+    go_to(&mut app, "instances of worker");
+    assert_shows(&mut app, &["Instances Threads Batch Time"]);
+}

@@ -44,7 +44,7 @@ pub(in crate::app::cards) fn show_awaited(rows: &mut [Row], facts: &Assessment) 
 fn stated(b: &Brief, subject: &Subject) -> Vec<String> {
     let mut all = match subject {
         Subject::System => vec!["clock.skew_bound".to_owned()],
-        Subject::Store(id) => {
+        Subject::Store(id) | Subject::Cache(id) => {
             let operations = b.dataset.get(id).into_iter().flat_map(|d| d.operation.keys());
             let fields = ["concurrent_writers", "conflict_policy", "system_of_record", "partitioning.shard_key"];
             let fields = fields.map(str::to_owned).into_iter();

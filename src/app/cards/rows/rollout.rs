@@ -93,7 +93,8 @@ fn set_phases(draft: &mut Draft, now: &[Id], text: &str) -> Result<Vec<String>, 
     for phrase in text.split([',', ';']).map(str::trim).filter(|phrase| !phrase.is_empty()) {
         let (shares, words): (Vec<&str>, Vec<&str>) = phrase.split_whitespace().partition(|word| word.ends_with('%'));
         let words = words.into_iter().skip_while(|word| ["in", "of", "on", "from", "at", "then"].contains(word));
-        let name = short_id(&words.collect_vec().join(" "));
+        let words = words.collect_vec().join(" ");
+        let name = if words.contains(char::is_alphanumeric) { short_id(&words) } else { String::new() };
         let id = match shares[..] {
             [] => name,
             [_] if name.starts_with(char::is_alphabetic) && !phases.contains_key(&name) => name,

@@ -211,8 +211,20 @@ fn what_holds(p: &Page<'_>, rows: &[&Limit]) -> String {
 }
 
 /// "Database queries (20%); `api`, each instance (5%); and six more, at 4% or less".
+/// A built-in limit that stays far has no row for its worst scenario.
+fn highest_use(p: &Page<'_>, limit: &Limit) -> Option<f64> {
+    let mut highest = limit.usage?;
+    for own in &crate::evaluation::numbers::checks::worksheet(p.system()).built_in {
+        if own.is_required && limit.row.as_ref().is_some_and(|row| own.is_of(row)) {
+            highest = highest.max(own.usage);
+        }
+    }
+    Some(highest)
+}
+
 fn with_use(p: &Page<'_>, limits: &[&Limit]) -> String {
-    let mut limits = limits.iter().filter_map(|limit| Some((limit.usage?, p.text(&limit.name)))).collect_vec();
+    let mut limits =
+        limits.iter().filter_map(|limit| Some((highest_use(p, limit)?, p.text(&limit.name)))).collect_vec();
     limits.order_by(|a, b| b.0.total_cmp(&a.0));
     let rest = limits.split_off(if limits.len() > HOLDING + 1 { HOLDING } else { limits.len() });
     let rest =

@@ -291,9 +291,17 @@ impl Writer<'_> {
         let (rows, at) = (&self.card.rows, self.app.session.cards.at);
         let label = |place: usize| rows[place].cell.as_ref().map_or("", |(_, line)| line.as_str());
         let mut columns = indexmap::IndexMap::<&str, usize>::new();
-        for row in block.iter().map(|place| &rows[*place]) {
-            let width = columns.entry(row.header).or_insert(row.header.len());
-            *width = text::width(&self.value(row).0).min(COLUMN.max(self.cells / 4)).max(*width);
+        for line in block.chunk_by(|a, b| label(*a) == label(*b)) {
+            // A column that the lines above lack stands where the cursor meets it.
+            let mut next = 0;
+            for row in line.iter().map(|place| &rows[*place]) {
+                if !columns.contains_key(row.header) {
+                    columns.shift_insert(next, row.header, row.header.len());
+                }
+                next = columns.get_index_of(row.header).unwrap_or(next) + 1;
+                let width = &mut columns[row.header];
+                *width = text::width(&self.value(row).0).min(COLUMN.max(self.cells / 4)).max(*width);
+            }
         }
         let first_width =
             block.iter().map(|place| text::width(label(*place))).max().unwrap_or(0).min(self.cells * 2 / 5);

@@ -226,14 +226,16 @@ fn as_change(w: &System<'_>, risk: &Risk) -> Option<toml::Table> {
     Some(row)
 }
 
-/// The cause and the check of a risk that the author has added.
+/// The cause of a risk that no rule explains, and the check of one that the author has worded.
 fn measure(b: &Brief, entry: &Entry<'_>) -> Vec<Row> {
-    let Some((id, _)) = entry.own.filter(|(_, own)| own.findings.is_none() && own.headline.is_some()) else {
-        return Vec::new();
-    };
+    let Some((id, own)) = entry.own.filter(|(_, own)| own.findings.is_none()) else { return Vec::new() };
     let cause =
         Row::field(b, format!("risk.{id}.text"), "Cause", format!("How does risk {} come about?", entry.number));
-    let mut rows = vec![cause.expecting("a sentence").optional().nested()];
+    let cause = cause.expecting("a sentence").optional().nested();
+    if own.headline.is_none() {
+        return if entry.needs_decision() { Vec::new() } else { vec![cause.ranked(Rank::Shown)] };
+    }
+    let mut rows = vec![cause];
     let mut check =
         Row::field(b, format!("risk.{id}.checks"), "Check", format!("Which limit measures risk {}?", entry.number));
     for (name, stated) in &b.check {
