@@ -61,7 +61,7 @@ impl Row {
     fn no_decision(&self, text: &str) -> Error {
         let labels = self.choices.iter().filter(|choice| choice.asks.is_some());
         let labels = labels.map(|choice| format!("`{}:`", choice.label)).collect_vec();
-        if labels.is_empty() || !text.contains(' ') {
+        if labels.len() < 2 || !text.contains(' ') {
             return self.no_option(text);
         }
         Error::Syntax(format!("put {} before your words", crate::text::join(labels, "or")))

@@ -316,13 +316,18 @@ impl Assessment {
         self.keys.open.iter().filter(|key| rules::Listed::grade(*key).is_proven())
     }
 
+    fn listed_risks(&self) -> Vec<crate::model::brief::Id> {
+        let covering = |key: &FindingSummary| rules::covering_risk(&self.brief, key.rule, &key.at);
+        self.brief.listed_risks(|id| self.proven().any(|key| covering(key) == Some(id)))
+    }
+
     /// The number of all risks, with those of the author, if that takes no trial of their fixes.
     pub(crate) fn known_risks(&self) -> Option<usize> {
         let calculated = match self.risks.get() {
             Some(risks) => risks.iter().filter(|risk| risk.own.is_none()).count(),
             None => self.proven().filter(|key| rules::covering_risk(&self.brief, key.rule, &key.at).is_none()).count(),
         };
-        if calculated < 2 || self.risks.get().is_some() { Some(calculated + self.brief.risk.len()) } else { None }
+        if calculated < 2 || self.risks.get().is_some() { Some(calculated + self.listed_risks().len()) } else { None }
     }
 
     pub(crate) fn today(&self) -> Option<Date> {

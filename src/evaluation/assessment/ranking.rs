@@ -29,9 +29,9 @@ pub(crate) fn entries<'a>(w: &'a System<'_>, risks: &'a [Risk]) -> Vec<Entry<'a>
     let brief = w.written();
     let first = if brief.ranks_risks() { 1 } else { risks.len() + 1 };
     let mut all = Vec::new();
-    for ((id, own), number) in brief.risk.iter().zip(first..) {
-        let calculated = risks.iter().find(|risk| risk.own == Some(*id));
-        all.push(Entry::new(w, number, Some((*id, own)), calculated));
+    let calculated = |id: Id| risks.iter().find(|risk| risk.own == Some(id));
+    for (id, number) in brief.listed_risks(|id| calculated(id).is_some()).into_iter().zip(first..) {
+        all.extend(entry_of(w, id, number, calculated(id)));
     }
     for risk in risks.iter().filter(|risk| risk.own.is_none()) {
         all.push(Entry::new(w, risk.number, None, Some(risk)));
@@ -41,8 +41,13 @@ pub(crate) fn entries<'a>(w: &'a System<'_>, risks: &'a [Risk]) -> Vec<Entry<'a>
 }
 
 /// The entry of one risk of the author, with those of its findings that are `calculated`.
-pub(crate) fn entry_of<'a>(w: &'a System<'_>, id: Id, calculated: &'a [Risk]) -> Option<Entry<'a>> {
-    entries(w, calculated).into_iter().find(|entry| entry.own.is_some_and(|(own, _)| own == id))
+pub(crate) fn entry_of<'a>(
+    w: &'a System<'_>,
+    id: Id,
+    number: usize,
+    calculated: Option<&'a Risk>,
+) -> Option<Entry<'a>> {
+    Some(Entry::new(w, number, Some((id, w.written().risk.get(&id)?)), calculated))
 }
 
 /// The decision of the author on the risk that stands for a finding. It replaces the suggested fixes.
@@ -56,7 +61,8 @@ impl Assessment {
     pub(crate) fn decision_on(&self, rule: &Rule, at: &[FieldRef]) -> Option<Decision> {
         let id = decided_risk(self.brief(), rule, at)?;
         let system = self.system();
-        let entry = entry_of(&system, id, &[])?;
+        let place = self.listed_risks().iter().position(|own| *own == id)?;
+        let entry = entry_of(&system, id, place + 1, None)?;
         Some(Decision { risk: entry.number, lines: entry.decision_lines(&system) })
     }
 }
@@ -91,8 +97,7 @@ impl<'a> Entry<'a> {
         }
         match (self.own, &change.set) {
             (Some((id, _)), _) if change.is_for(id) => true,
-            // A table without words only holds the place of a calculated risk.
-            (Some((_, own)), _) if change.r#for.is_some() && (own.headline.is_some() || own.text.is_some()) => false,
+            (Some((_, own)), _) if change.r#for.is_some() && !own.is_calculated() => false,
             (_, Some(set)) => self.checks.iter().any(|check| is_mended_by(w, check, set)),
             (_, None) => false,
         }

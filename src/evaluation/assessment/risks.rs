@@ -220,7 +220,8 @@ pub(crate) fn risks<'f>(
         }
     }
     let mut risks = Vec::new();
-    for (id, number) in brief.risk.keys().zip(1..) {
+    let listed = brief.listed_risks(|id| covered.contains_key(&id));
+    for (id, number) in listed.iter().zip(1..) {
         let Some(findings) = covered.remove(id) else { continue };
         let mut risk = Risk { number, own: Some(*id), ..Risk::new(findings) };
         if !brief.has_decided(*id) {
@@ -228,7 +229,7 @@ pub(crate) fn risks<'f>(
         }
         risks.push(risk);
     }
-    let ranked = if brief.ranks_risks() { brief.risk.len() } else { 0 };
+    let ranked = if brief.ranks_risks() { listed.len() } else { 0 };
     for (risk, number) in with_fixes(brief, others, all, today).into_iter().zip(ranked + 1..) {
         risks.push(Risk { number, ..risk });
     }

@@ -319,6 +319,10 @@ impl Results<'_> {
         let findings = self.open.iter().chain(self.waived.iter().map(|(finding, _)| finding)).chain(dismissed(self.w));
         let keys = findings.filter(|finding| finding.grade().is_problem()).map(Finding::key).collect_vec();
         for (id, risk) in &brief.risk {
+            // It only held the place of a risk that has been fixed since.
+            if risk.is_calculated() && !brief.has_decided(*id) {
+                continue;
+            }
             for name in risk.findings.elements().filter(|name| keys.iter().all(|key| !names_finding(name, key))) {
                 let help = hint(name, &keys, "remove it if it is fixed; `dsbench dismiss` lists the others");
                 all.push(Notice {

@@ -1,7 +1,7 @@
 //! The decisions of the author on risks: their rank, the findings that they stand for, and their changes.
 
 use super::{Brief, Change, Id, Risk};
-use crate::collect::OptionalList;
+use crate::collect::{CollectVec, OptionalList};
 
 /// Whether a name in the brief means a finding: it is its key, or the id of its rule.
 pub(crate) fn names_finding(name: &str, key: &str) -> bool {
@@ -13,6 +13,11 @@ impl Risk {
     /// An entry of a plain register has none of these fields, and its place in the file means nothing.
     fn is_ranked(&self) -> bool {
         self.headline.is_some() || self.checks.is_some() || self.findings.is_some() || self.accepted.is_some()
+    }
+
+    /// Whether it only ranks or decides a calculated risk, whose words it takes.
+    pub(crate) fn is_calculated(&self) -> bool {
+        self.headline.is_none() && self.text.is_none() && (self.checks.is_some() || self.findings.is_some())
     }
 
     pub(crate) fn has_check(&self, check: &str) -> bool {
@@ -30,6 +35,15 @@ impl Brief {
     /// Whether the risks of the author come before the calculated ones.
     pub(crate) fn ranks_risks(&self) -> bool {
         self.risk.values().any(Risk::is_ranked)
+    }
+
+    /// The risks of the author that get a number. One without words goes with its findings.
+    pub(crate) fn listed_risks(&self, has_finding: impl Fn(Id) -> bool) -> Vec<Id> {
+        self.risk
+            .iter()
+            .filter(|(id, risk)| !risk.is_calculated() || has_finding(**id))
+            .map(|(id, _)| *id)
+            .collect_vec()
     }
 
     /// Whether a risk of the author is accepted, or has a change or a mitigation.

@@ -21,3 +21,18 @@ pub fn all_texts() -> Vec<&'static str> {
     out.dedup();
     out
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_condition_of_the_registry_parses() {
+        let texts = all_texts();
+        assert!(texts.len() > 90, "only {} conditions found", texts.len());
+        for text in texts {
+            parse(text).unwrap_or_else(|e| panic!("{text}: {e}"));
+            assert!(parsed(text).is_some());
+        }
+    }
+}

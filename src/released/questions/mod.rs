@@ -9,6 +9,8 @@ mod change;
 pub mod condition;
 pub mod fields;
 pub mod flow;
+#[cfg(test)]
+mod free_text_tests;
 pub mod paths;
 mod quick;
 mod required;

@@ -219,3 +219,18 @@ fn line_prompts_ask_for_the_words_of_a_decision() {
     assert_has(&said, &["Type the reason > "]);
     assert_has(&folder.read("a.brief.toml"), &["accepted = \"It is rare\""]);
 }
+
+#[test]
+fn a_risk_that_only_kept_its_place_goes_when_the_design_is_mended() {
+    for (card, answers, gone) in [(3, "reject your calls = 500/s", MAIL), (1, "does one instance have = 500", OWN)] {
+        let mut app = two_risks();
+        answer(&mut app, "risk do you see = A run is missed");
+        assert_eq!(headlines(&app).last().unwrap(), "A run is missed.");
+        walk(&mut app, &format!("{}<home>", "<pageup>".repeat(card)));
+        answer(&mut app, answers);
+        let document = document(&app);
+        assert_has(&document, &["two risks need", "2. **A run is missed.**"]);
+        assert_lacks(&document, &[gone, "\n3. "]);
+        assert_shows(&mut app, &["2 risks"]);
+    }
+}

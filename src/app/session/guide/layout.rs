@@ -76,8 +76,7 @@ fn block(row: &Row) -> String {
 impl Layout {
     /// Orders the rows as they are declared now. `cursor` is the row that had it, unless all rows are in sight anyway.
     pub fn arrange(&mut self, rows: &mut Vec<Row>, cursor: Option<&Row>) {
-        let is_added = cursor.is_some_and(|row| row.is_adder && !row.is_nested);
-        let cursor = if self.follow_ranking(rows, is_added) { None } else { cursor };
+        let cursor = if self.follow_ranking(rows) { None } else { cursor };
         let declared = rows.iter().map(block).collect::<indexmap::IndexSet<_>>().into_iter().collect_vec();
         self.keep_in_sight(rows);
         let present: HashSet<String> = rows.iter().map(block).collect();
@@ -95,13 +94,12 @@ impl Layout {
         self.rows.clone_from(rows);
     }
 
-    /// A risk that the author moves or adds takes the place of its number. Returns whether that moves another.
-    fn follow_ranking(&mut self, rows: &[Row], is_added: bool) -> bool {
+    /// A risk that the author moves takes its new place. Returns whether one has.
+    fn follow_ranking(&mut self, rows: &[Row]) -> bool {
         let now = rows.iter().filter(|row| row.is_numbered()).map(Row::key).collect_vec();
         let before = std::mem::replace(&mut self.ranking, now);
         let common = self.ranking.iter().filter(|key| before.contains(key));
-        let is_moved = !common.eq(before.iter().filter(|key| self.ranking.contains(key)))
-            || is_added && self.ranking.len() > before.len() && !self.ranking.starts_with(&before);
+        let is_moved = !common.eq(before.iter().filter(|key| self.ranking.contains(key)));
         if is_moved {
             self.blocks = Sequence::default();
             self.rows.clear();

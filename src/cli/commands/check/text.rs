@@ -193,7 +193,7 @@ impl FileText<'_> {
     /// A risk of the author with its findings, and the decision on it in place of a suggested fix.
     fn own_risk(&self, page: &mut Page, risk: &Risk, id: Id) {
         let system = self.brief.facts.system();
-        let Some(entry) = entry_of(&system, id, std::slice::from_ref(risk)) else { return };
+        let Some(entry) = entry_of(&system, id, risk.number, Some(risk)) else { return };
         page.say(0, &format!("{} risk {}: {}", risk.lead().grade().word(), risk.number, risk.title(&system)));
         for finding in risk.findings.iter().filter(|finding| !finding.text.is_empty()).take(MAX_PER_RULE) {
             page.say(2, &format!("{}: {}", finding.rule.id, finding.text));

@@ -16,6 +16,11 @@ const RANKED: usize = 10;
 /// The risks that show their counterexample.
 const TOLD: usize = 2;
 
+/// The number of the risks of the author.
+fn own(p: &Page<'_>) -> usize {
+    p.entries().iter().filter(|entry| entry.own.is_some()).count()
+}
+
 /// The risks of the author that a block `risks` lists, where a file has one.
 fn in_register(p: &Page<'_>) -> Range<usize> {
     let all = p.entries().len();
@@ -24,9 +29,9 @@ fn in_register(p: &Page<'_>) -> Range<usize> {
     if !p.places("risks") || brief.ranks_risks() && has_list {
         all..all
     } else if brief.ranks_risks() {
-        0..brief.risk.len()
+        0..own(p)
     } else {
-        all - brief.risk.len()..all
+        all - own(p)..all
     }
 }
 
@@ -40,7 +45,7 @@ fn in_status(p: &Page<'_>) -> Range<usize> {
     let all = end(p);
     let first = usize::from(p.places("worst-problem"));
     let brief = p.system().written();
-    let most = if brief.ranks_risks() { brief.risk.len().clamp(FIRST, RANKED) } else { FIRST };
+    let most = if brief.ranks_risks() { own(p).clamp(FIRST, RANKED) } else { FIRST };
     let end = if !p.places("status") || p.places("calculated-risks") {
         first
     } else if p.places("failure-modes") && all > most + 1 {

@@ -57,16 +57,6 @@ fn truth(facts: &str, condition: &str) -> Truth {
 }
 
 #[test]
-fn every_condition_of_the_registry_parses() {
-    let texts = crate::released::questions::condition::all_texts();
-    assert!(texts.len() > 90, "only {} conditions found", texts.len());
-    for text in texts {
-        parse(text).unwrap_or_else(|e| panic!("{text}: {e}"));
-        assert!(parsed(text).is_some());
-    }
-}
-
-#[test]
 fn an_unstated_input_is_unknown_but_false_for_is_and_stated() {
     let facts = "[dataset.a]\nsize = 1";
     assert_eq!(truth(facts, "dataset.{dataset}.shards > 1"), Truth::Unknown);

@@ -239,6 +239,3 @@ fn answered(brief: &Brief, path: &str, structure: &[&str]) -> bool {
     };
     skeleton::untouched(brief, path) || fields.keys().all(|f| structure.contains(&f.as_str()) || noted(f))
 }
-
-#[cfg(test)]
-mod tests;

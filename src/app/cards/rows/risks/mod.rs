@@ -3,6 +3,7 @@
 mod decisions;
 mod ranking;
 
+use self::ranking::Listed;
 use super::prelude::*;
 use super::{dismissals, missing};
 use crate::app::cards::Time;
@@ -34,6 +35,9 @@ pub(in crate::app::cards) fn add_calculated(rows: &mut Vec<Row>, facts: &Assessm
     let verdict = readiness(facts.brief(), &entries, &AllLimits::new(&w, facts.limits()), facts.promises_in(&w));
     if let Some(recommendation) = rows.iter_mut().find(|row| row.path == RECOMMENDATION) {
         recommendation.note = format!("Calculated: {}", verdict_in_words(verdict, !entries.is_empty()));
+    }
+    if let Some(row) = rows.iter_mut().find(|row| row.is_adder) {
+        *row = adder(facts.brief(), entries.iter().map(|entry| Listed::new(entry, entry.title(&w))).collect_vec());
     }
     let behind_adder = rows.iter().position(|row| row.is_adder).map_or(0, |place| place + 1);
     let mut questions = questions(facts, &w);
@@ -77,11 +81,15 @@ fn questions(facts: &Assessment, w: &System<'_>) -> Vec<Row> {
 
 const RECOMMENDATION: &str = "brief.recommendation";
 
-fn adder(b: &Brief) -> Row {
+/// The new risk follows those that are `listed`, so that they keep their numbers.
+fn adder(b: &Brief, listed: Vec<Listed>) -> Row {
     let other = if b.risk.values().any(|risk| risk.headline.is_some()) { "other " } else { "" };
     Row::new("risk", "Add a risk", format!("Which {other}risk do you see that is not listed?"))
         .titled("Add a risk of your own")
-        .takes("its consequence, such as A missed run stays silent", |draft, text| {
+        .takes("its consequence, such as A missed run stays silent", move |draft, text| {
+            if let Some(last) = listed.len().checked_sub(1) {
+                ranking::adopt(draft, &listed, last)?;
+            }
             let id = ranking::new_id(&draft.brief, "risk", text);
             draft.set(&format!("risk.{id}.headline"), text)
         })
@@ -89,7 +97,7 @@ fn adder(b: &Brief) -> Row {
 }
 
 pub(super) fn own_words(b: &Brief) -> Vec<Row> {
-    let mut rows = vec![adder(b)];
+    let mut rows = vec![adder(b, Vec::new())];
     let holders = parts::holders(b);
     let main = b
         .dataset

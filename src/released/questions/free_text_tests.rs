@@ -1,7 +1,9 @@
 //! Free texts, good and bad, on the skeleton of a new brief.
 
-use super::*;
-use crate::model::brief::Brief;
+use super::free_text::*;
+use super::step::Step;
+use super::writes::{Planned, What};
+use crate::model::brief::{Brief, Error};
 use crate::released::questions::{facts::Known, flow, names::Names, record::Scope, skeleton, table::QUESTIONS};
 
 fn brief() -> Brief {
