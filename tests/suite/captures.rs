@@ -277,7 +277,7 @@ fn the_limits_are_captured() {
         while !terminal.shows("[Limits]") {
             terminal.press_and_see("\u{1b}[6~");
         }
-        while !terminal.shows("›   authorise") {
+        while !terminal.shows("›   Test") {
             terminal.press_and_see("\u{1b}[D");
         }
         terminal.wait_for("117 of 100");

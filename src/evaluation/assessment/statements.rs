@@ -320,7 +320,7 @@ impl Results<'_> {
         let keys = findings.filter(|finding| finding.grade().is_problem()).map(Finding::key).collect_vec();
         for (id, risk) in &brief.risk {
             // It only held the place of a risk that has been fixed since.
-            if risk.is_calculated() && !brief.has_decided(*id) {
+            if brief.only_ranks(*id) {
                 continue;
             }
             for name in risk.findings.elements().filter(|name| keys.iter().all(|key| !names_finding(name, key))) {

@@ -37,13 +37,19 @@ impl Brief {
         self.risk.values().any(Risk::is_ranked)
     }
 
-    /// The risks of the author that get a number. One without words goes with its findings.
+    /// Whether the table of a risk only holds the place of a calculated one, and nothing refers to it.
+    pub(crate) fn only_ranks(&self, id: Id) -> bool {
+        let Some(risk) = self.risk.get(&id) else { return false };
+        let links = Risk { checks: risk.checks.clone(), findings: risk.findings.clone(), ..Risk::default() };
+        risk.is_calculated()
+            && *risk == links
+            && !self.has_decided(id)
+            && self.goal.values().all(|goal| goal.risk.as_ref().is_none_or(|own| own.id != id))
+    }
+
+    /// The risks of the author that get a number.
     pub(crate) fn listed_risks(&self, has_finding: impl Fn(Id) -> bool) -> Vec<Id> {
-        self.risk
-            .iter()
-            .filter(|(id, risk)| !risk.is_calculated() || has_finding(**id))
-            .map(|(id, _)| *id)
-            .collect_vec()
+        self.risk.keys().copied().filter(|id| !self.only_ranks(*id) || has_finding(*id)).collect_vec()
     }
 
     /// Whether a risk of the author is accepted, or has a change or a mitigation.

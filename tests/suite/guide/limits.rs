@@ -230,7 +230,8 @@ fn a_scenario_does_not_hide_that_the_stated_values_fail() {
 
 #[test]
 fn a_limit_that_holds_has_the_same_use_on_the_card_and_in_the_document() {
-    let mut app = begun(NEW, &format!("{PAYMENTS}\n{THREADS}\nsituation = on the busiest day\nfactor = 3"));
+    let threads = THREADS.replace("have = 50", "have = 500");
+    let mut app = begun(NEW, &format!("{PAYMENTS}\n{threads}\nsituation = on the busiest day\nfactor = 3"));
     assert_shows(&mut app, &["45/s of 100/s 45%"]);
     assert_has(dsbench::export::unwrapped(&document(&app)), &["`api`, each instance (45%)"]);
 }

@@ -27,7 +27,7 @@ pub(super) fn rows(w: &System<'_>, id: Id) -> Vec<Row> {
     let field = |field: &str, header, question: String| Row::field(b, format!("{at}.{field}"), header, question);
     let available = objective_at(b, id, Sli::Availability, "available");
     let has_burst = b.workload.get(&id).and_then(|own| own.burst.as_ref()?.ratio) > Some(1.0);
-    let is_queued = !b.queue.is_empty();
+    let is_queued = !b.queue.is_empty() && b.has(&format!("{at}.rate_peak"));
     let with_peak = if b.has(&format!("{at}.rate_peak")) { Rank::Shown } else { Rank::More };
     let mut length = field(
         "burst.length",
@@ -85,7 +85,7 @@ pub(super) fn rows(w: &System<'_>, id: Id) -> Vec<Row> {
             .expecting("a duration, or p95 200 ms"),
     ];
     // A row that Enter passes would stand between an answer and the next question.
-    if !is_queued {
+    if b.queue.is_empty() {
         rows[1..].rotate_left(1);
     }
     rows.extend(super::calls::shares(w, id).filter(|_| b.has(&format!("{at}.rate_peak"))));

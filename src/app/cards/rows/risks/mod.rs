@@ -122,6 +122,9 @@ pub(super) fn own_words(b: &Brief) -> Vec<Row> {
                     if place < stated {
                         return draft.set(&format!("{list}[{place}].text"), text);
                     }
+                    if (0..stated).any(|own| draft.brief.get(&format!("{list}[{own}].text")) == Some(text.into())) {
+                        return Err(Error::unexpected(text, "another rule than those above"));
+                    }
                     draft.apply([Edit::append(&list, toml::Table::from_iter([("text".to_owned(), text.into())]))])
                 },
             ));
