@@ -107,7 +107,7 @@ fn on_limits(program: &str) -> Vec<Duration> {
         terminal.press(key);
     }
     // A new time for each check, whose picture follows every key.
-    let check = ["1", "2", "0", "m", "s", "\t", "\t", "\t"];
+    let check = ["1", "2", "0", "m", "s", "\t", "\t", "\t", "\t"];
     check.repeat(8).into_iter().map(|key| terminal.press(key)).collect()
 }
 
