@@ -12,7 +12,7 @@ use crate::support::sweep::sample;
 /// A screen by name: whether a brief is open, and the keys that lead to it.
 const SCREENS: &[(&str, bool, &str)] = &[
     ("start", false, ""),
-    ("guide", true, "<pageup><pageup><pageup><right><right><down>"),
+    ("guide", true, "<pageup><pageup><pageup><pageup><right><right><down>"),
     ("overview", true, "<f1>"),
     ("done", true, ""),
     ("workbench", true, "<f6>:call.gateway-orders.timeout<cr>"),
