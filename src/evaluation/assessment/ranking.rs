@@ -108,7 +108,7 @@ impl<'a> Entry<'a> {
         let (id, own) = self.own.unzip();
         match (own.and_then(|own| own.headline.as_deref()), self.calculated, own.and_then(|own| own.text.as_deref())) {
             (Some(headline), ..) => filled(w, headline, false),
-            (None, Some(risk), _) => format!("{}.", crate::text::capital(&risk.headline(w)).replace('`', "")),
+            (None, Some(risk), _) => format!("{}.", risk.headline(w).capitalised().replace('`', "")),
             (None, None, Some(text)) => crate::text::clip::clip(&filled(w, text, false), 120),
             (None, None, None) => match self.checks.first() {
                 Some(check) => check.text.clone(),

@@ -90,7 +90,11 @@ impl Session {
                 id: "",
                 group: id.step().name(),
                 header: row.header,
-                about: row.cell.as_ref().map_or_else(|| id.title(brief), |(_, line)| line.replace('→', "to")),
+                about: match &row.cell {
+                    Some((_, line)) => line.replace('→', "to"),
+                    None if row.title.is_empty() || row.is_adder => id.title(brief),
+                    None => row.title.clone(),
+                },
                 state: state(row, brief),
                 follow_up: !row.is_visited(),
             };
