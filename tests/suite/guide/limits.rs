@@ -198,7 +198,7 @@ fn a_typed_test_takes_its_words_and_a_goal() {
         answer(&mut app, "+Which goal = A full node fits its memory");
         let document = document(&app);
         assert_has(
-            &dsbench::export::unwrapped(&document),
+            dsbench::export::unwrapped(&document),
             &["Memory of a node", "A full node fits its memory", "5 GB, against 16 GB"],
         );
     }
