@@ -163,7 +163,13 @@ pub(super) fn attribute(brief: &Brief, edits: &mut Vec<Edit>, source: NoteSource
     let noted = |path: &str| after.notes.get(path).is_some_and(|note| note.source == Some(source));
     let bookkeeping =
         |path: &str| matches!(path, "schema" | "open_question" | "skipped") || path.starts_with("dismissal");
-    let fields = written(edits).into_iter().filter(|path| after.has(path) && !noted(path) && !bookkeeping(path));
+    // The entries of a `set` have no path of their own.
+    let field = |path: String| match path.split_once(".set.") {
+        Some((entity, _)) if !after.has(&path) => format!("{entity}.set"),
+        _ => path,
+    };
+    let fields =
+        written(edits).into_iter().map(field).filter(|path| after.has(path) && !noted(path) && !bookkeeping(path));
     edits.extend(fields.map(|path| Edit::set(note_path(&path), note.clone())));
 }
 

@@ -98,6 +98,8 @@ fn keep_quick(all: &mut Vec<(CardId, Row)>, brief: &Brief) {
 /// The next open rows that do not depend on each other, and the number of all open ones.
 pub(crate) fn next(facts: &Assessment, name: Option<PathName>, limit: usize) -> (Vec<Row>, usize) {
     let mut open = path(facts, name);
+    // A client that takes an option of each question has to come to an end.
+    open.retain(|(_, row)| !row.adds_another);
     // A guess is confirmed together with the row behind it, because a confirmation leaves no trace in the brief.
     let mut is_wanted: Vec<bool> = open.iter().map(|(_, row)| row.is_open(facts.brief())).collect_vec();
     (1..open.len())
@@ -128,7 +130,11 @@ impl Row {
             let typed = crate::text::join(others.iter().map(|(label, _)| (*label).to_owned()).chain(other), "or");
             let default =
                 if self.default.is_empty() { String::new() } else { format!(" Until then: {}.", self.default) };
-            let effect = if self.is_optional { "It is not asked again." } else { OPENS };
+            let effect = match (self.is_adder, self.is_optional) {
+                (true, _) => "It is not asked again. To add several, answer it once for each.",
+                (false, true) => "It is not asked again.",
+                (false, false) => OPENS,
+            };
             (
                 UNKNOWN,
                 format!("{effect}{default}{}", if typed.is_empty() { typed } else { format!(" Or type {typed}.") }),
@@ -223,17 +229,26 @@ impl askuser::Further for Rows<'_> {
                 .chain(row.options().iter().map(|own| &*own.label))
                 .any(|own| own == label.trim_end_matches(RECOMMENDED))
         };
+        let lacking = row.option_lacking_words(text.trim_end_matches(RECOMMENDED)).filter(|_| note.is_empty());
         let answer = match text.split_once(": ").filter(|(label, _)| is_label(label) && !row.is_decision) {
             Some((label, typed)) => {
                 row.answer_with_note(brief, typed, note).or_else(|_| row.answer_with_note(brief, label, typed))
             }
+            // Each option has to be a valid answer by itself.
+            None if lacking.is_some() => row.answer(brief, "unsure"),
             None => row.answer_with_note(brief, text, note),
         };
+        let remark =
+            lacking.map(|label| format!("{}: nothing is decided; answer `{label}:` with your words.", row.header));
         Some(match answer {
             Ok(own) => Ok((
                 row.key(),
                 row.header,
-                Answered { edits: own.edits, says: own.remarks, ..Answered::default() },
+                Answered {
+                    edits: own.edits,
+                    says: own.remarks.into_iter().chain(remark).collect_vec(),
+                    ..Answered::default()
+                },
                 own.brief,
             )),
             Err(why) => Err(crate::model::brief::Error::Syntax(format!("{}: {why}", row.header)).into()),

@@ -129,6 +129,8 @@ pub(crate) struct Row {
     pub is_nested: bool,
     /// Its answer adds rows to a list, whose end it is.
     pub is_adder: bool,
+    /// That list has an item already.
+    pub(super) adds_another: bool,
     /// Its options are actions on a risk or on another calculated statement.
     pub is_decision: bool,
     pub takes_formula: bool,
@@ -217,8 +219,10 @@ impl Row {
         Self { choices, is_decision: true, is_optional: true, owns: Vec::new(), ..row }
     }
 
-    pub(super) fn adding(self) -> Self {
-        Self { is_adder: true, owns: Vec::new(), ..self }.optional().decisive()
+    /// Its first wording, without "other", stays accepted for each further item.
+    pub(super) fn adding(self, has_items: bool) -> Self {
+        let former = Some(self.question.replacen(" other ", " ", 1));
+        Self { is_adder: true, adds_another: has_items, former, owns: Vec::new(), ..self }.optional().decisive()
     }
 
     pub(super) fn optional(self) -> Self {
@@ -378,13 +382,17 @@ impl Row {
 
     /// The text of the record that it was skipped, where its path alone does not tell.
     pub(super) fn skip_text(&self) -> Option<String> {
-        self.id.as_ref().map(|id| format!("{UNANSWERED}{id}."))
+        self.id.as_ref().map(|id| format!("{UNANSWERED}{}.", crate::text::clip::head(id, 200)))
     }
 
     /// Whether such a record is its own.
     pub(super) fn is_skipped_by(&self, row: &Skipped) -> bool {
-        let has_id = row.text.as_deref().is_some_and(|text| text.starts_with(UNANSWERED));
-        if self.id.is_some() { row.text == self.skip_text() } else { !has_id }
+        // The server puts a sentence in front of it.
+        let text = row.text.as_deref().unwrap_or_default();
+        match self.skip_text() {
+            Some(own) => text.ends_with(&own),
+            None => !text.contains(UNANSWERED),
+        }
     }
 
     pub fn takes_paragraphs(&self) -> bool {

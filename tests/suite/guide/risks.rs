@@ -234,3 +234,28 @@ fn a_risk_that_only_kept_its_place_goes_when_the_design_is_mended() {
         assert_shows(&mut app, &["2 risks"]);
     }
 }
+
+#[test]
+fn an_agent_that_takes_the_first_option_of_each_question_comes_to_an_end() {
+    let folder = Sandbox::new();
+    folder.write("a.brief.toml", &text(&begun(NEW, PAYMENTS)));
+    let mut asked = std::collections::BTreeSet::new();
+    loop {
+        let batch = folder.run(&["ask", "a.brief.toml", "--json", "--path", "trigger"]).json();
+        let mut answers = serde_json::Map::new();
+        for question in batch["questions"].as_array().unwrap() {
+            let text = question["question"].as_str().unwrap().to_owned();
+            assert!(asked.insert(text.clone()) && asked.len() < 100, "{text}");
+            let label = question["options"][1]["label"].as_str().unwrap();
+            answers.insert(text, if label == "Does not apply" { "unsure" } else { label }.into());
+        }
+        if answers.is_empty() {
+            break;
+        }
+        let ran = folder.run_with(&["answer", "a.brief.toml"], &json!({ "answers": answers }).to_string());
+        assert_eq!(ran.code, 0, "{}", ran.err);
+    }
+    let again = json!({ "answers": { "Which limit could decide this design?": "bill" } });
+    folder.run_with(&["answer", "a.brief.toml"], &again.to_string()).ok();
+    assert_has(&folder.read("a.brief.toml"), &["[check.quota]", "[check.bill]"]);
+}

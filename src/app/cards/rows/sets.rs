@@ -147,7 +147,7 @@ impl Set<'_> {
             note: format!("{} value", if self.stated.is_some() { "another" } else { "no" }),
             ..row
         }
-        .adding()
+        .adding(self.stated.is_some())
         .nested()
     }
 }

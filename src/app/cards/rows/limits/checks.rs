@@ -49,7 +49,10 @@ pub(super) fn rows(w: &System<'_>) -> Vec<Row> {
             let question = template.and_then(|template| template.question_for(&value.name));
             own.push(of_value(b, value, result, question).nested());
         }
-        own.extend(template.and_then(|template| templates::term_adder(template, *id)));
+        if let Some(template) = template {
+            let has_several = values_of(b, stated).len() > template.questions.len();
+            own.extend(templates::term_adder(template, *id, has_several));
+        }
         own.extend([test(b, *id), goal(b, *id)]);
         rows.extend(own.into_iter().map(|row| row.drawn(View::Check(place))));
     }

@@ -26,7 +26,7 @@ pub(super) fn rows(w: &System<'_>) -> Vec<Row> {
             ("on the busiest day", "You choose the values that differ"),
         ])
         .takes("its words, such as on 28 February", add)
-        .adding();
+        .adding(!b.scenario.is_empty());
     rows.push(adder.ranked(if b.check.is_empty() { Rank::Shown } else { Rank::Main }));
     rows
 }

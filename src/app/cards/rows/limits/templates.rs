@@ -15,7 +15,7 @@ pub(super) fn adder(b: &Brief) -> Row {
     for template in Template::by_fit(b) {
         row.choices.push(Choice::new(&template.name, &template.title).or(&template.text));
     }
-    Row { takes_formula: true, ..row.takes("NAME = FORMULA, or NEED <= LIMIT", add) }.adding()
+    Row { takes_formula: true, ..row.takes("NAME = FORMULA, or NEED <= LIMIT", add) }.adding(!b.check.is_empty())
 }
 
 fn add(draft: &mut Draft, text: &str) -> Result<(), Error> {
@@ -40,7 +40,7 @@ fn add(draft: &mut Draft, text: &str) -> Result<(), Error> {
 }
 
 /// `None` for a template without a sum.
-pub(super) fn term_adder(template: &'static Template, check: Id) -> Option<Row> {
+pub(super) fn term_adder(template: &'static Template, check: Id, has_several: bool) -> Option<Row> {
     let term = template.term.as_deref()?;
     let row =
         Row::new(format!("check.{check}.test"), "Add", format!("Does another {term} count for this limit ({check})?"))
@@ -55,5 +55,5 @@ pub(super) fn term_adder(template: &'static Template, check: Id) -> Option<Row> 
                 let filled = template.further_term(&draft.brief, &check)?;
                 draft.apply(filled.edits)
             });
-    Some(Row { note: format!("another {term}"), ..row }.adding().nested())
+    Some(Row { note: format!("another {term}"), ..row }.adding(has_several).nested())
 }

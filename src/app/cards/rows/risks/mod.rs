@@ -83,7 +83,8 @@ const RECOMMENDATION: &str = "brief.recommendation";
 
 /// The new risk follows those that are `listed`, so that they keep their numbers.
 fn adder(b: &Brief, listed: Vec<Listed>) -> Row {
-    let other = if b.risk.values().any(|risk| risk.headline.is_some()) { "other " } else { "" };
+    let has_own = b.risk.values().any(|risk| risk.headline.is_some());
+    let other = if has_own { "other " } else { "" };
     Row::new("risk", "Add a risk", format!("Which {other}risk do you see that is not listed?"))
         .titled("Add a risk of your own")
         .takes("its consequence, such as A missed run stays silent", move |draft, text| {
@@ -93,7 +94,7 @@ fn adder(b: &Brief, listed: Vec<Listed>) -> Row {
             let id = ranking::new_id(&draft.brief, "risk", text);
             draft.set(&format!("risk.{id}.headline"), text)
         })
-        .adding()
+        .adding(has_own)
 }
 
 pub(super) fn own_words(b: &Brief) -> Vec<Row> {
