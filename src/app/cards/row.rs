@@ -219,10 +219,9 @@ impl Row {
         Self { choices, is_decision: true, is_optional: true, owns: Vec::new(), ..row }
     }
 
-    /// Its first wording, without "other", stays accepted for each further item.
+    /// Its question stays the same for each further item, so that a client can answer it again.
     pub(super) fn adding(self, has_items: bool) -> Self {
-        let former = Some(self.question.replacen(" other ", " ", 1));
-        Self { is_adder: true, adds_another: has_items, former, owns: Vec::new(), ..self }.optional().decisive()
+        Self { is_adder: true, adds_another: has_items, owns: Vec::new(), ..self }.optional().decisive()
     }
 
     pub(super) fn optional(self) -> Self {

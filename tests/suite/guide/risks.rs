@@ -259,3 +259,16 @@ fn an_agent_that_takes_the_first_option_of_each_question_comes_to_an_end() {
     folder.run_with(&["answer", "a.brief.toml"], &again.to_string()).ok();
     assert_has(&folder.read("a.brief.toml"), &["[check.quota]", "[check.bill]"]);
 }
+
+#[test]
+fn a_risk_that_only_keeps_its_place_keeps_the_change_that_mends_it() {
+    for (table, has_fix) in
+        [("", true), ("risk.b.checks = ['b']", true), ("risk.b = { checks = ['b'], text = 'It is late' }", false)]
+    {
+        let document = crate::page::document_of(&format!(
+            "schema = 7\nservice.api.replicas = 4\nvalues.pool = '50'\ncheck.a.test = '60 <= pool'\ncheck.b.test = '55 <= pool'\n\
+             change.room = {{ after = 'Make room', for = ['a'], set = {{ pool = '100' }} }}\nrisk.a.checks = ['a']\n{table}"
+        ));
+        assert_eq!(document.contains("As for risk 1"), has_fix, "{document}");
+    }
+}

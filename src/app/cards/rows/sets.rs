@@ -113,8 +113,7 @@ impl Set<'_> {
         names.extend(b.service.keys().map(|id| format!("{id}.instances")));
         names.extend(times(b));
         let is_set = |path: &str| self.stated.is_some_and(|set| set.0.iter().any(|(own, _)| own == path));
-        let which = if self.stated.is_some() { "other " } else { "" };
-        let mut row = Row::new(&self.path, "Sets", format!("Which {which}value is different {}?", self.words));
+        let mut row = Row::new(&self.path, "Sets", format!("Which value is different {}?", self.words));
         for name in names {
             let Some(path) = path_of(b, &name) else { continue };
             let is_number = Values::is_path(&path) || b.get(&path).and_then(|own| number_at(&path, &own)).is_some();

@@ -17,8 +17,7 @@ pub(super) fn rows(w: &System<'_>) -> Vec<Row> {
     for (id, scenario) in b.scenario.iter().take(PAGE) {
         rows.extend(of_scenario(w, *id, scenario).into_iter().map(|row| row.drawn(View::Scenario(*id))));
     }
-    let other = if b.scenario.is_empty() { "" } else { "other " };
-    let adder = Row::new("scenario", "Add a case", format!("In which {other}situation must the limits hold?"))
+    let adder = Row::new("scenario", "Add a case", "In which situation must the limits hold?")
         .titled("Add a scenario: growth, a slow dependency, ...")
         .offers(&[
             (GROWTH, "All rates are doubled"),

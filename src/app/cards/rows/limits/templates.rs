@@ -8,8 +8,7 @@ use crate::app::cards::rows::prelude::*;
 use crate::model::brief::worksheet::templates::Template;
 
 pub(super) fn adder(b: &Brief) -> Row {
-    let other = if b.check.is_empty() { "" } else { "other " };
-    let mut row = Row::new("check", "Add a limit", format!("Which {other}limit could decide this design?"))
+    let mut row = Row::new("check", "Add a limit", "Which limit could decide this design?")
         .titled("Add a limit: a quota, a job's duration, a backlog, the bill, ...")
         .drawn(View::Check(b.check.len()));
     for template in Template::by_fit(b) {

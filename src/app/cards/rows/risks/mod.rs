@@ -84,8 +84,7 @@ const RECOMMENDATION: &str = "brief.recommendation";
 /// The new risk follows those that are `listed`, so that they keep their numbers.
 fn adder(b: &Brief, listed: Vec<Listed>) -> Row {
     let has_own = b.risk.values().any(|risk| risk.headline.is_some());
-    let other = if has_own { "other " } else { "" };
-    Row::new("risk", "Add a risk", format!("Which {other}risk do you see that is not listed?"))
+    Row::new("risk", "Add a risk", "Which risk do you see that is not listed?")
         .titled("Add a risk of your own")
         .takes("its consequence, such as A missed run stays silent", move |draft, text| {
             if let Some(last) = listed.len().checked_sub(1) {
