@@ -40,6 +40,7 @@ pub(super) fn failures(judge: &mut Judge<'_>) {
         let short = short.or_else(|| super::conditions::dropped(w, failure.at).filter(|_| is_transparent));
         let short = short.or_else(|| super::conditions::backlog(w, failure.at));
         let evidence = evidence(failure, mode).and(super::recovery::after(failure, mode)).over(short, Some);
+        let evidence = evidence.over(super::checks::missed_in(w, failure.at), Some);
         let lacks = tolerance(failure).and_then(|found| found.harms.first()).map(|worst| worst.lacks);
         judge.add_for(lacks, subject, evidence, &concerns);
     }

@@ -370,3 +370,36 @@ fn the_outline_edits_a_value_and_a_formula() {
     let brief = app.session.doc.brief().clone();
     assert_eq!(brief.get("workload.payments.rate_peak"), Some("10/s".into()), "{}", shown(&mut app, 80, 24));
 }
+
+#[test]
+fn a_failure_that_takes_a_check_over_its_limit_is_not_tolerated() {
+    let threads = "c.rate x 2 s <= api.instances x";
+    for (mode, stance, test, state) in [
+        ("zone_loss", "tolerate_transparent", format!("{threads} 35"), "broken"),
+        ("zone_loss", "tolerate_degraded", format!("{threads} 35"), "broken"),
+        ("node_loss", "tolerate_transparent", format!("{threads} 35"), "broken"),
+        ("region_loss", "tolerate_transparent", format!("{threads} 35"), "broken"),
+        ("zone_loss", "tolerate_transparent", format!("{threads} 70"), "kept"),
+        // The failure has no bearing on this miss.
+        ("zone_loss", "tolerate_transparent", "$900/month <= $500/month".to_owned(), "kept"),
+    ] {
+        let folder = folder(&format!(
+            "schema = 7\nregion.eu.zones = ['a', 'b']\nregion.us.zones = ['a', 'b']\n\
+             workload.c = {{ entry_service = 'api', rate_peak = '60/s' }}\n\
+             service.api = {{ replicas = 4, placement = ['eu/*', 'us/*'], instance_capacity = '100/s' }}\n\
+             failure.loss = {{ mode = '{mode}', stance = '{stance}' }}\ncheck.own = {{ text = 'Pool', test = '{test}' }}\n"
+        ));
+        let report = checked(&folder);
+        let promises = report["promises"].as_array().unwrap();
+        let promise = promises.iter().find(|own| own["id"] == "survives/failure.loss").unwrap();
+        assert_eq!(promise["state"], state, "{mode}, {test}: {promise}");
+        folder.run(&["export", FILE]).ok();
+        let document = folder.read("docs/pay.md");
+        let goal = document.lines().find(|line| line.starts_with("| Survives")).unwrap();
+        assert_eq!(
+            goal.contains("**Broken**: \"Pool\" needs 120") && goal.contains("(risk 1)"),
+            state == "broken",
+            "{goal}"
+        );
+    }
+}
