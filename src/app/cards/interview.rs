@@ -229,7 +229,7 @@ impl askuser::Further for Rows<'_> {
                 .chain(row.options().iter().map(|own| &*own.label))
                 .any(|own| own == label.trim_end_matches(RECOMMENDED))
         };
-        let lacking = row.option_lacking_words(text.trim_end_matches(RECOMMENDED)).filter(|_| note.is_empty());
+        let lacking = if note.is_empty() { row.option_lacking_words(text.trim_end_matches(RECOMMENDED)) } else { None };
         let answer = match text.split_once(": ").filter(|(label, _)| is_label(label) && !row.is_decision) {
             Some((label, typed)) => {
                 row.answer_with_note(brief, typed, note).or_else(|_| row.answer_with_note(brief, label, typed))

@@ -17,6 +17,8 @@ use crate::released::questions::QUESTIONS;
 const LISTED: usize = 4;
 /// Begins the record of a skipped row that shares its path with others.
 const UNANSWERED: &str = "No answer on ";
+/// With a longer one, the limit on the length of that record would cut off its end.
+const LONGEST_ID: usize = 200;
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Rank {
@@ -381,7 +383,7 @@ impl Row {
 
     /// The text of the record that it was skipped, where its path alone does not tell.
     pub(super) fn skip_text(&self) -> Option<String> {
-        self.id.as_ref().map(|id| format!("{UNANSWERED}{}.", crate::text::clip::head(id, 200)))
+        self.id.as_ref().map(|id| format!("{UNANSWERED}{}.", crate::text::clip::head(id, LONGEST_ID)))
     }
 
     /// Whether such a record is its own.
