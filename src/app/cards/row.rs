@@ -137,6 +137,8 @@ pub(crate) struct Row {
     pub(super) adds_another: bool,
     /// Its options are actions on a risk or on another calculated statement.
     pub is_decision: bool,
+    /// It is the decision on one of the numbered risks.
+    pub is_numbered: bool,
     pub takes_formula: bool,
     /// Without an answer, no question stays open.
     pub(super) is_optional: bool,
@@ -360,11 +362,6 @@ impl Row {
     /// Whether it is an item of a list, or belongs to one.
     pub fn is_listed(&self) -> bool {
         self.is_nested || !self.title.is_empty()
-    }
-
-    /// Whether it is one of the numbered risks.
-    pub fn is_numbered(&self) -> bool {
-        self.is_decision && self.path == "risk" && !self.choices.is_empty()
     }
 
     /// The row that stays in its place once its risk or its question has gone.

@@ -3,7 +3,7 @@
 use super::draft::Draft;
 use crate::collect::{CollectVec, OptionalList};
 use crate::evaluation::questions::free_text::services::place;
-use crate::evaluation::questions::graph::{Edge, Graph, Kind, names};
+use crate::evaluation::questions::graph::{Edge, Graph, Kind, is_worker, names};
 use crate::model::brief::catalogue::stack::{Component, ComponentKind};
 use crate::model::brief::{Brief, Error, Id, to_id};
 use crate::model::system::stack::is_managed;
@@ -53,7 +53,10 @@ fn set(draft: &mut Draft, service: Id, names: Vec<String>) -> Result<(), Error> 
 /// States what a line of parts writes behind its names. That replaces the first component, which the line shows.
 pub(super) fn enter_line(draft: &mut Draft, text: &str) -> Result<(), Error> {
     for name in names(text).unwrap_or_default().into_iter().flatten().flatten() {
-        let Some(typed) = &name.built_with else { continue };
+        let Some(typed) = &name.built_with else {
+            offer_proxy(draft, &name.id);
+            continue;
+        };
         let Some((_, id, service)) = draft.brief.service.get_full(name.id.as_str()) else {
             return name.refuse_stack();
         };
@@ -62,7 +65,7 @@ pub(super) fn enter_line(draft: &mut Draft, text: &str) -> Result<(), Error> {
         let before = all.clone();
         for (place, typed) in typed.split('+').enumerate() {
             let own = name_of(draft, typed)?;
-            if Component::named(&own).is_none() && Component::nearest(&own).is_none() {
+            if place == 0 && Component::named(&own).is_none() && Component::nearest(&own).is_none() {
                 draft.readings.push(format!("It stays a service; for a store, write `{id}:database`."));
             }
             if !all.contains(&own) {
@@ -75,6 +78,15 @@ pub(super) fn enter_line(draft: &mut Draft, text: &str) -> Result<(), Error> {
         }
     }
     Ok(())
+}
+
+/// `api-gateway` can be any gateway, so its name states no product.
+fn offer_proxy(draft: &mut Draft, part: &str) {
+    let Some(proxy) = Component::named(part).filter(|own| own.kind == ComponentKind::Proxy) else { return };
+    let is_service = draft.brief.service.get(part).is_some_and(|own| own.built_with.is_none());
+    if is_service && Component::of_part(part).is_none() {
+        draft.readings.push(format!("For the defaults of {}, write `{part}:{}`.", proxy.title, proxy.name()));
+    }
 }
 
 /// The word behind the name of a service in the line of parts.
@@ -98,7 +110,7 @@ pub(super) fn add_job_queues(draft: &mut Draft, wanted: &mut Graph, now: &Graph,
         if !is_runner || node.kind != Kind::Service || now.nodes.contains(&node) {
             continue;
         }
-        // In `api -> celery -> worker`, the runner stands for its queue.
+        // In `api -> celery -> worker`, the runner names its queue.
         let mut callees = wanted.edges.iter().filter(|edge| edge.from == runner).map(|edge| &wanted.nodes[edge.to]);
         let has_worker = callees.next().is_some_and(|to| to.kind == Kind::Service && is_worker(&to.name));
         if written.is_none() && has_worker && callees.next().is_none() {
@@ -118,8 +130,4 @@ pub(super) fn add_job_queues(draft: &mut Draft, wanted: &mut Graph, now: &Graph,
         wanted.edges.push(Edge { from: queue, to: runner, attempts: None });
         draft.readings.push(format!("{} takes its jobs from a queue, {name}.", node.name));
     }
-}
-
-fn is_worker(name: &str) -> bool {
-    name.split(['-', '_']).any(|word| matches!(word, "worker" | "workers" | "consumer" | "consumers"))
 }

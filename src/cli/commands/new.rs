@@ -47,7 +47,7 @@ pub fn run(args: &Args, context: &mut Context) -> Outcome {
     let (title, words) = (title(args.file.file_name()), args.words.join(" "));
     let text = match &args.preset {
         Some(name) => &with_directive(templates::preset(name).ok_or_else(|| unknown(name))?.text),
-        None if words.contains(['>', '→']) => {
+        None if words.contains(['>', '→', ':']) => {
             let text;
             (text, remarks) = brief_with_parts(&title, &words).map_err(Failure::new)?;
             &example::below(&text)

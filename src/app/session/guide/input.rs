@@ -191,7 +191,7 @@ impl Session {
         let has_additions = self.cards.card.rows.iter().any(|row| !known.contains(&row.key()));
         let is_undecided = is_decision
             && !effects.is_empty()
-            && self.cards.row().is_some_and(|row| row.is_numbered() && row.value.is_empty());
+            && self.cards.row().is_some_and(|row| row.is_numbered && row.value.is_empty());
         let next = if is_adder && has_additions {
             self.cards.card.rows.iter().position(is_added).unwrap_or(self.cards.at)
         } else if is_undecided {

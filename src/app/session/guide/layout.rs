@@ -96,7 +96,7 @@ impl Layout {
 
     /// A risk that the author moves takes its new place. Returns whether one has.
     fn follow_ranking(&mut self, rows: &[Row]) -> bool {
-        let now = rows.iter().filter(|row| row.is_numbered()).map(Row::key).collect_vec();
+        let now = rows.iter().filter(|row| row.is_numbered).map(Row::key).collect_vec();
         let before = std::mem::replace(&mut self.ranking, now);
         let common = self.ranking.iter().filter(|key| before.contains(key));
         let is_moved = !common.eq(before.iter().filter(|key| self.ranking.contains(key)));

@@ -19,10 +19,17 @@ const CACHES: &str = "cache elasticache memcache memcached varnish";
 /// Stores that are caches only if an arrow leads on from them.
 const CACHES_IN_A_CHAIN: &str = "dragonfly hazelcast redis valkey";
 
+/// Names that contain one of these take their work from a queue.
+const WORKERS: &str = "celery consumer job resque sidekiq worker";
+
 pub(super) const EXPECTED: &str = "a kind is service, external, database, cache or queue";
 
 /// The most letters by which a misspelt kind differs.
 const MISSPELT: usize = 2;
+
+pub(crate) fn is_worker(name: &str) -> bool {
+    WORKERS.split(' ').any(|word| name.contains(word))
+}
 
 /// The kind of a name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -12,7 +12,7 @@ use crate::model::brief::Error;
 
 pub use kinds::Kind;
 use kinds::guess as kind;
-pub(crate) use kinds::{next_kind, provider_in};
+pub(crate) use kinds::{is_worker, next_kind, provider_in};
 pub(crate) use names::on_one_line;
 pub use names::{Name, names, short_id};
 pub(crate) use relays::Outbox;
@@ -89,14 +89,11 @@ impl Graph {
                 .iter()
                 .flat_map(|steps| steps.windows(2))
                 .filter(|pair| pair[0].last().is_some_and(|from| from.id == id));
-            let is_worker = |to: &Name| {
-                ["worker", "sidekiq", "celery", "resque", "job", "consumer"].iter().any(|word| to.id.contains(word))
-            };
             let begins_path = paths.iter().any(|steps| steps[0].iter().any(|own| own.id == id));
             let mut behind = arrows.flat_map(|pair| &pair[1]);
             let is_service = |to: &Name| to.kind.or(known(&to.id)).unwrap_or_else(|| kind(&to.id)) == Kind::Service;
             !id.split('-').any(|word| word.starts_with("memcache") || ["cache", "varnish"].contains(&word))
-                && behind.all(|to| is_service(to) && (begins_path || is_worker(to)))
+                && behind.all(|to| is_service(to) && (begins_path || is_worker(&to.id)))
         };
         let kind_of = |name: &Name| {
             // `[orders]` beside the service `orders` is another part; any other written kind holds for the whole text.

@@ -156,7 +156,9 @@ fn split_at_plus(text: &str) -> Vec<&str> {
     let (mut parts, mut start) = (Vec::new(), 0);
     for (at, _) in text.match_indices('+') {
         let (before, next) = (&text[start..at], text[at + 1..].split(['+', ' ']).next().unwrap_or_default());
-        if !before.contains(':') || before.ends_with(' ') || Component::named(next).is_none() {
+        let first = before.split_once(':').and_then(|(_, stack)| stack.split('+').next());
+        let is_stack = first.is_some_and(|first| [first, next].iter().any(|word| Component::named(word).is_some()));
+        if !is_stack || before.ends_with(' ') || next.is_empty() {
             parts.push(before);
             start = at + 1;
         }

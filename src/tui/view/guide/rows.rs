@@ -196,7 +196,7 @@ impl Writer<'_> {
             if !row.note.is_empty() && !row.is_adder {
                 self.hang(vec![Span::raw(" ".repeat(indent + 1))], &row.note, Role::Text, 2);
             }
-        } else if !row.is_numbered() {
+        } else if !row.is_numbered {
             self.hang(lead, if row.value.is_empty() { &row.title } else { &row.question }, Role::Text, 4);
         }
         // While one types, the options of a list would push the picture out of sight.

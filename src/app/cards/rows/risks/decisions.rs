@@ -150,7 +150,7 @@ fn decision(facts: &Assessment, w: &System<'_>, entry: &Entry<'_>, all: &Arc<[Li
         });
     }
     let is_bad = entry.needs_decision() && entry.is_error();
-    Row { result, is_bad, note, confirms, trace: listed.headline.clone(), ..row }.decisive()
+    Row { result, is_bad, note, confirms, is_numbered: true, trace: listed.headline.clone(), ..row }.decisive()
 }
 
 struct Decider {
