@@ -3,7 +3,8 @@
 use indexmap::{IndexMap, IndexSet};
 
 use super::out::NotJudged;
-use crate::collect::CollectVec;
+use crate::collect::{CollectVec, OptionalList};
+use crate::model::brief::catalogue::stack::Component;
 use crate::model::system::System;
 use crate::text::join;
 
@@ -15,6 +16,8 @@ pub(crate) struct Unchecked {
     pub needs: Vec<&'static str>,
     /// Whether other checks of the topic ran.
     pub partly: bool,
+    /// A sentence of its own, where an input is stated but not understood.
+    pub text: Option<String>,
 }
 
 /// A topic that cannot be checked at all without one thing.
@@ -52,7 +55,7 @@ fn topic(rule: &str) -> &'static str {
 pub(crate) fn unchecked(w: &System<'_>, not_judged: &[NotJudged]) -> Vec<Unchecked> {
     let lacking = BASES.iter().filter(|basis| !(basis.stated)(w));
     let mut all: Vec<Unchecked> =
-        lacking.map(|b| Unchecked { topic: b.topic, needs: vec![b.needs], partly: false }).collect_vec();
+        lacking.map(|b| Unchecked { topic: b.topic, needs: vec![b.needs], partly: false, text: None }).collect_vec();
     let mut fields: IndexMap<&str, IndexSet<&str>> = IndexMap::new();
     for n in not_judged.iter().filter(|n| !n.rule.reports_missing()) {
         fields.entry(topic(n.rule.id)).or_default().extend(n.needs.iter().map(|at| at.field));
@@ -62,8 +65,26 @@ pub(crate) fn unchecked(w: &System<'_>, not_judged: &[NotJudged]) -> Vec<Uncheck
         topic,
         needs: Vec::from_iter(needs),
         partly: true,
+        text: None,
     }));
+    all.extend(unknown_stack(w));
     all
+}
+
+/// A misspelt name in `built_with` would otherwise hide the risks of its defaults without any sign.
+fn unknown_stack(w: &System<'_>) -> Option<Unchecked> {
+    let mut unknown = IndexSet::new();
+    for name in w.stated().service().values().flat_map(|own| own.built_with.elements()) {
+        if Component::named(name).is_none() {
+            let near = Component::nearest(name).map(|near| format!(" (did you mean {near}?)"));
+            unknown.insert(format!("{name}{}", near.unwrap_or_default()));
+        }
+    }
+    if unknown.is_empty() {
+        return None;
+    }
+    let text = format!("No defaults are known for {}.", join(unknown, "or"));
+    Some(Unchecked { topic: "defaults", needs: vec!["built_with"], partly: true, text: Some(text) })
 }
 
 /// Fields that are named for a topic that was checked in part.
@@ -72,7 +93,7 @@ const FIELDS: usize = 2;
 impl Unchecked {
     /// "Not checked: overload, because no request rate is stated."; empty if everything was checked.
     pub fn sentences(all: &[Self]) -> String {
-        let (partly, whole): (Vec<_>, Vec<_>) = all.iter().partition(|u| u.partly);
+        let (partly, whole): (Vec<_>, Vec<_>) = all.iter().filter(|u| u.text.is_none()).partition(|u| u.partly);
         let mut sentences = Vec::new();
         if !whole.is_empty() {
             let topics = join(whole.iter().map(|u| u.topic), "and");
@@ -86,6 +107,7 @@ impl Unchecked {
             sentences
                 .push(format!("Some checks need more values: {}.", partly.iter().map(one).collect_vec().join(", ")));
         }
+        sentences.extend(all.iter().filter_map(|u| u.text.clone()));
         sentences.join(" ")
     }
 }

@@ -106,6 +106,8 @@ struct UncheckedTopic<'a> {
     topic: &'static str,
     needs: &'a [&'static str],
     partly: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    text: Option<&'a str>,
 }
 
 #[derive(Serialize)]
@@ -148,8 +150,12 @@ pub(crate) fn report(run: CheckRun<'_>) -> CheckReport<'_> {
         })
     });
     let not_checked = run.briefs.iter().flat_map(|brief| {
-        let topics =
-            brief.unchecked.iter().map(|u| UncheckedTopic { topic: u.topic, needs: &u.needs, partly: u.partly });
+        let topics = brief.unchecked.iter().map(|u| UncheckedTopic {
+            topic: u.topic,
+            needs: &u.needs,
+            partly: u.partly,
+            text: u.text.as_deref(),
+        });
         topics.map(|item| InFile { file: brief.name, item })
     });
     let missing_targets =
