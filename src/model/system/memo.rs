@@ -11,7 +11,7 @@ use super::fact::{FieldRef, Known};
 use super::provenance::Provenance;
 use super::wait::{Wait, Waiting};
 use crate::model::brief::refs::{Ref, ToZone};
-use crate::model::brief::{Fraction, Id};
+use crate::model::brief::{Fraction, Id, NoneWord, Or, Span};
 
 /// A cell for a result of a higher layer, whose type this layer cannot name.
 #[derive(Debug, Default)]
@@ -120,6 +120,8 @@ pub(crate) struct Memo {
     /// The defaults of the stack, and the results of the brief with all of them confirmed.
     pub presumed: OnceLock<Vec<super::stack::Presumed>>,
     pub with_defaults: AnyCell,
+    /// By call, the default timeout of its library or proxy.
+    pub client_timeouts: OnceLock<HashMap<Id, Or<Span, NoneWord>>>,
     /// The zones of each service.
     pub placements: OnceLock<Vec<Option<Vec<Id>>>>,
     /// The outcome of each event for each dataset.

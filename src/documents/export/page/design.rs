@@ -124,7 +124,7 @@ pub(in crate::documents::export) fn calls(p: &Page<'_>, wanted: impl Fn(&CallRow
     paragraphs([list, line([missing.line(), more]), defaults(p, &shown)])
 }
 
-/// The defaults of the stack for the cells that are empty, which no figure of the document uses.
+/// The defaults of the stack for the cells that are empty.
 fn defaults(p: &Page<'_>, calls: &[CallRow]) -> String {
     let mut all = Vec::new();
     for row in calls {

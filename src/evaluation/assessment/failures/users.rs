@@ -261,7 +261,7 @@ fn of_workload(w: &System<'_>, result: &Served, own: &Requests, limits: &[&Limit
             phrase!("fail")
         }
         (_, f64::INFINITY) if result.is_doomed(w, own) => phrase!("fail"),
-        (_, f64::INFINITY) => phrase!("wait without a timeout"),
+        (_, f64::INFINITY) => phrase!("wait {}", w.without_timeout()),
         // A balancer without instances rejects at once, while a lost address stays silent until the timeout.
         _ if result.fatal_parts(w).iter().any(|part| result.state.conditions[*part].stop == Some(Stop::NoInstance)) => {
             phrase!("fail")
@@ -499,7 +499,7 @@ pub(in crate::evaluation::assessment) fn degraded(w: &System<'_>, result: &Serve
     let time = match slowest.filter(|_| is_slow) {
         // Some requests wait longer for another part, with or without this failure.
         Some(ms) if exceeds(ms, longest) => phrase!(", after waiting up to {} for it", show_ms(significant(longest))),
-        Some(f64::INFINITY) => phrase!(", but wait for it without a timeout"),
+        Some(f64::INFINITY) => phrase!(", but wait for it {}", w.without_timeout()),
         Some(ms) => phrase!(", after waiting up to {} for it{}", show_ms(significant(ms)), too_slow(w, result)),
         None => Phrase::new(),
     };

@@ -304,7 +304,7 @@ impl Limit {
                     Unit::PerSecond => phrase!("{subject}, and its {limit} admits {}", per_s(supply)),
                     Unit::Measured(_) => phrase!("{id} needs {} {noun}, and has {}", amount(need), amount(supply)),
                     _ if need.is_infinite() => {
-                        phrase!("{calls} wait without a timeout, and take all {} {noun} of {has}", amount(supply))
+                        phrase!("{calls} wait {}, and take all {} {noun} of {has}", w.without_timeout(), amount(supply))
                     }
                     _ if self.is_chance => phrase!(
                         "{calls} keep {} of the {} {noun} of {has} busy, and {} find none free, which fails them unless they can wait",

@@ -338,7 +338,7 @@ impl Guard<'_> {
         Some(match self.gate.unit {
             Unit::PerSecond => format!("{} arrive{shared}", rate(per_s)),
             Unit::Measured(_) => format!("{} are in use{shared}", number(total)),
-            _ if each.is_infinite() => format!("{} wait without a timeout", rate(per_s)),
+            _ if each.is_infinite() => format!("{} wait {}", rate(per_s), cases.w.without_timeout()),
             _ if self.farthest_ms(cases, case).is_some() => {
                 let own = rate(per_s * each / total);
                 format!("{own} x {} = {} busy on an instance in the farthest region", show_ms(ms), number(each))

@@ -10,10 +10,11 @@ use super::Design;
 use super::stations::{gate_of, relative_work, resource_gate, small};
 use crate::collect::CollectVec;
 use crate::evaluation::numbers::distance::between;
+use crate::evaluation::numbers::latency::calls::healthy_ms;
 use crate::formulas::backoff;
 use crate::model::brief::{
-    BreakerKind, BreakerScope, CallClientAvailDependency, DeadlineSource, Id, LimitScope, Or, ResourceLimitKind,
-    RetryBudgetKind, RetryOn, ShedKind, Span,
+    BreakerKind, BreakerScope, CallClientAvailDependency, DeadlineSource, Id, LimitScope, NoneWord, Or,
+    ResourceLimitKind, RetryBudgetKind, RetryOn, ShedKind, Span,
 };
 use crate::model::system::facts::{CallView, ServiceView};
 use crate::model::system::wait::wait_of;
@@ -28,6 +29,16 @@ pub(super) fn span(known: &Known<Span>) -> Time {
 
 fn count(known: &Known<u64>) -> u32 {
     small(known.value.unwrap_or(1))
+}
+
+/// No running system has a timeout that its healthy calls exceed, so the general default gives way to their stated time.
+pub(super) fn timeout_of(c: &CallView<'_>) -> Known<Or<Span, NoneWord>> {
+    let timeout = c.timeout();
+    let is_general = timeout.origin.assumed() && c.timeout_of_client().is_none();
+    match timeout.value {
+        Some(Or::A(span)) if is_general && span.get() < healthy_ms(c) => timeout.map(|_| Or::B(NoneWord::None)),
+        _ => timeout,
+    }
 }
 
 fn backoff_of(policy: backoff::Backoff) -> Backoff {
@@ -183,7 +194,8 @@ impl Design {
         let (plain, station) = (Call::to(callee), &self.model.stations[callee]);
         let (retry, wait) = (c.retry(), wait_of(c, &mut w.trace()));
         let inherits = c.deadline_source().value == Some(DeadlineSource::Inherit);
-        let timeout = wait.and_then(|wait| wait.timeout).map_or(NEVER, |ms| time(ms).max(1));
+        let timeout = timeout_of(c).value.and_then(|own| own.value().copied());
+        let timeout = timeout.map_or(NEVER, |span| time(span.get()).max(1));
         let cancels = c.cancel_propagation();
         Call {
             dependency: match c.client_avail_dependency().value {

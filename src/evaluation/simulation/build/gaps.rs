@@ -3,6 +3,7 @@
 use dsbench_simulation::model::Dependency;
 
 use super::Design;
+use super::calls::timeout_of;
 use super::stations::{awaited_threads, gate_of, resource_gate};
 use crate::collect::CollectVec;
 use crate::model::brief::stated::stated_values;
@@ -104,7 +105,7 @@ pub(in crate::evaluation::simulation) fn defaults(w: &System<'_>, design: &Desig
         let minimum = default_of(&c.retry_budget_min_rate()).filter(|_| has_minimum);
         all.extend(
             [
-                default_of(&c.timeout()),
+                default_of(&timeout_of(&c)),
                 default_of(&c.attempts()).filter(|_| c.retries()),
                 minimum,
                 default_of(&cancels),

@@ -10,7 +10,6 @@ facts! { CallView of Call {
     per_request: f64 = {per_request} "per_request";
     parallel: bool = {parallel} "parallel";
     critical: bool = {critical} "critical";
-    timeout: Or<Span, NoneWord> = {timeout} "timeout";
     connect_timeout: Span = {connect_timeout} "connect_timeout";
     idle_timeout: Or<Span, NoneWord> = {idle_timeout} "idle_timeout";
     attempts: u64 = {attempts} "attempts";

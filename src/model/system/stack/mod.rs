@@ -6,19 +6,23 @@ mod via;
 pub(crate) use presumed::{Presumed, by_component, with_defaults};
 pub(crate) use via::{retrying, via_place};
 
+use foldhash::HashMap;
+
 use super::fact::FieldRef;
 use super::facts::{CallView, QueueView, ServiceView};
 use super::resolved::System;
 use crate::collect::{CollectVec, OptionalList};
 use crate::model::brief::catalogue::named_in;
 use crate::model::brief::catalogue::stack::{Aspect, Callee, Component, ComponentKind, Fact, Language, Threads};
-use crate::model::brief::{Brief, Call, Id, Or, QueueKind, ResourceLimitKind, ServiceState, StoreProduct};
+use crate::model::brief::{
+    Brief, Call, Id, NoneWord, Or, QueueKind, ResourceLimitKind, ServiceState, Span, StoreProduct,
+};
 
 /// A component in one place, where only some of its facts hold.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Used {
     pub component: &'static Component,
-    /// The service that uses it.
+    /// The service that uses it; for a broker, the queue.
     pub by: Id,
     /// Whether it is only the usual choice for what the brief names.
     pub is_implied: bool,
@@ -117,7 +121,7 @@ impl Stack {
         self.named.iter().find_map(|own| own.language)
     }
 
-    /// A proxy beside a program stands in front of it, and makes none of its calls.
+    /// A proxy beside a program receives its requests, and makes none of its calls.
     fn proxy(&self) -> Option<&'static Component> {
         if self.language().is_some() { None } else { self.first(ComponentKind::Proxy) }
     }
@@ -197,27 +201,40 @@ fn queues_of(brief: &Brief, service: Id) -> impl Iterator<Item = Id> {
     brief.queue.iter().filter(move |(_, queue)| is_own(queue)).map(|(id, _)| *id)
 }
 
+/// The kind of part that a call reaches, which decides its client.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Receiver {
+    Service,
+    Store,
+    Broker,
+}
+
+fn receiver_of(brief: &Brief, call: &Call) -> Option<(Receiver, Id)> {
+    Some(match brief.callee(call.to.as_ref()?)? {
+        // An import describes a store as a service with a dataset of the same name.
+        ("service", id) if !holds_data(brief, id) => (Receiver::Service, id),
+        ("queue", id) => (Receiver::Broker, id),
+        (_, id) => (Receiver::Store, id),
+    })
+}
+
 /// The library or proxy that makes a call.
 fn client_of(brief: &Brief, call: &Call) -> Option<Used> {
     let caller = call.from.as_ref()?.id;
     if let Some(first) = call.via.elements().next() {
         return Some(Used::new(first.component(), caller));
     }
-    let (table, callee) = brief.callee(call.to.as_ref()?)?;
+    let (receiver, callee) = receiver_of(brief, call)?;
     let stack = Stack::of(brief, caller);
-    if stack.named.is_empty() && table != "service" {
-        return None;
+    if receiver != Receiver::Service {
+        return if stack.named.is_empty() { None } else { client_of_store(brief, &stack, receiver, callee) };
     }
-    // An import describes a store as a service with a dataset of the same name.
-    let Some(service) = brief.service.get(&callee).filter(|_| table == "service" && !holds_data(brief, callee)) else {
-        return client_of_store(brief, &stack, table, callee);
-    };
     if !is_awaited(call) {
         return None;
     }
     let mut provider =
         Stack::of(brief, callee).named.first().copied().filter(|own| own.kind == ComponentKind::Provider);
-    if provider.is_none() && service.is_external() && calls_one_provider(brief, caller) {
+    if provider.is_none() && brief.service.get(&callee)?.is_external() && calls_one_provider(brief, caller) {
         provider = stack.first(ComponentKind::Provider);
     }
     match provider {
@@ -244,16 +261,24 @@ fn engine_of(brief: &Brief, store: Id) -> Option<StoreProduct> {
     std::iter::successors(named, |own| own.engine()).last()
 }
 
+/// The job runner of a queue, or else its broker, if the consumer names its stack.
 fn runner_of(brief: &Brief, queue: Id) -> Option<Used> {
     let worker = brief.queue.get(&queue).filter(|own| own.kind != Some(QueueKind::InMemory))?.on.as_ref()?.id;
-    let runner = Stack::of(brief, worker).first(ComponentKind::Jobs)?;
-    Some(Used { store: engine_of(brief, queue), ..Used::new(runner, worker) })
+    let stack = Stack::of(brief, worker);
+    if stack.named.is_empty() {
+        return None;
+    }
+    let store = engine_of(brief, queue);
+    match stack.first(ComponentKind::Jobs) {
+        Some(runner) => Some(Used { store, ..Used::new(runner, worker) }),
+        None => Some(Used::new(Component::named(&format!("{}_queue", store?))?, queue)),
+    }
 }
 
-fn client_of_store(brief: &Brief, stack: &Stack, table: &str, store: Id) -> Option<Used> {
+fn client_of_store(brief: &Brief, stack: &Stack, receiver: Receiver, store: Id) -> Option<Used> {
     let engine = engine_of(brief, store)?;
     // A job runner brings its own client for a database that serves as its broker.
-    if table == "queue" && !engine.carries_messages() {
+    if receiver == Receiver::Broker && !engine.carries_messages() {
         return None;
     }
     let serves = |callee: &Callee| match *callee {
@@ -269,10 +294,15 @@ impl CallView<'_> {
         let brief = self.system().written();
         client_of(brief, brief.call.get(self.id)?)
     }
+
+    /// The default timeout of its library or proxy.
+    pub(crate) fn timeout_of_client(&self) -> Option<Or<Span, NoneWord>> {
+        self.system().client_timeouts().get(self.id).copied()
+    }
 }
 
 impl QueueView<'_> {
-    /// The job runner that takes its messages.
+    /// The job runner that takes its messages, or else its broker.
     pub(crate) fn runner(&self) -> Option<Used> {
         runner_of(self.system().written(), *self.id)
     }
@@ -302,5 +332,15 @@ impl System<'_> {
     /// The defaults of its components for the fields that the brief does not state.
     pub(crate) fn presumed(&self) -> &[Presumed] {
         self.memo.presumed.get_or_init(|| presumed::all(self))
+    }
+
+    fn client_timeouts(&self) -> &HashMap<Id, Or<Span, NoneWord>> {
+        self.memo.client_timeouts.get_or_init(|| presumed::timeouts(self.written()))
+    }
+
+    /// The words for a wait that no stated value ends. The default of a library or proxy may still end it.
+    pub(crate) fn without_timeout(&self) -> &'static str {
+        let may_end = self.client_timeouts().values().any(|timeout| timeout.value().is_some());
+        if may_end { "without a stated timeout" } else { "without a timeout" }
     }
 }

@@ -1,11 +1,14 @@
 //! The defaults of the components that a brief names. Code can override each, so none counts as stated.
 
+use foldhash::HashMap;
 use indexmap::{IndexMap, IndexSet};
 
 use super::{Stack, Used, client_of, queues_of, runner_of, thread_limit};
 use crate::collect::CollectVec;
 use crate::model::brief::catalogue::stack::{Aspect, ComponentKind, Fact, Threads};
-use crate::model::brief::{Brief, Call, Edit, Id, ResourceLimitKind, RetryOn, Span, Value, apply, entry, field_at};
+use crate::model::brief::{
+    Brief, Call, Edit, Id, NoneWord, Or, ResourceLimitKind, RetryOn, Span, Value, apply, entry, field_at,
+};
 use crate::model::system::{FieldRef, Origin, System};
 use crate::text::{count, join};
 
@@ -128,6 +131,16 @@ pub(super) fn all(w: &System<'_>) -> Vec<Presumed> {
         }
     }
     found.all
+}
+
+/// The default timeouts of the calls that state none.
+pub(super) fn timeouts(brief: &Brief) -> HashMap<Id, Or<Span, NoneWord>> {
+    let mut all = HashMap::default();
+    for (id, call) in brief.call.iter().filter(|(_, call)| call.timeout.is_none() && call.via.is_none()) {
+        let Some(default) = client_of(brief, call).and_then(|client| client.timeout()?.value()) else { continue };
+        all.insert(*id, Span::parse(default).map_or(Or::B(NoneWord::None), Or::A));
+    }
+    all
 }
 
 struct Found<'a> {

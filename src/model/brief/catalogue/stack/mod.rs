@@ -27,7 +27,7 @@ const FILES: &[&str] = files! {
     "kafka_producer" "kong" "lambda" "lettuce" "linkerd" "microprofile" "net_http" "nginx" "node" "node_postgres"
     "npgsql" "okhttp" "openai" "polly" "puma" "python" "rails" "redis_py" "requests" "resilience4j" "ruby" "sidekiq"
     "spring_boot" "spring_cloud_gateway" "spring_cloud_openfeign" "spring_framework" "spring_rest_client" "spring_retry"
-    "sqlalchemy" "stripe" "tomcat" "traefik" "undici" "urllib3" "uvicorn" "webclient"
+    "sqlalchemy" "sqs_queue" "stripe" "tomcat" "traefik" "undici" "urllib3" "uvicorn" "webclient"
 };
 
 /// Last words of the name of a part that say nothing about its product: `celery-worker`.
@@ -137,7 +137,7 @@ mod tests {
     fn every_record_has_its_own_names() {
         for own in Component::all() {
             for name in &own.names {
-                assert!(std::ptr::eq(Component::named(name).unwrap(), own), "{name} stands twice");
+                assert!(std::ptr::eq(Component::named(name).unwrap(), own), "{name} is listed twice");
             }
             assert!(own.part_names.iter().all(|name| own.names.contains(name)), "{}", own.name());
             assert!(own.uses.iter().all(|name| Component::named(name).is_some()), "{}", own.name());

@@ -14,10 +14,14 @@ impl Component {
             ComponentKind::Platform => "A platform",
             ComponentKind::Proxy => "A proxy",
             ComponentKind::Jobs => "A job runner",
+            ComponentKind::Broker => "The queues of a broker",
             ComponentKind::Client => "A client library",
             ComponentKind::Provider => "The library for calls to a provider",
         };
-        let mut text = format!("# {} ({})\n\n{role}. In `built_with` of a service: {names}.", self.title, self.version);
+        let mut text = format!("# {} ({})\n\n{role}.", self.title, self.version);
+        if self.kind != ComponentKind::Broker {
+            let _ = write!(text, " In `built_with` of a service: {names}.");
+        }
         if !self.uses.is_empty() {
             let used = join(self.uses.iter().map(|name| format!("`{name}`")), "and");
             let _ = write!(text, " Unless the service names others, it is taken to use {used}.");

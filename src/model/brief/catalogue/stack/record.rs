@@ -49,6 +49,8 @@ pub(crate) enum ComponentKind {
     Platform,
     Proxy,
     Jobs,
+    /// The queues of a store, named `STORE_queue`. They apply to a consumer that has no job runner.
+    Broker,
     Client,
     /// The client of one provider, which any service that calls this provider is taken to use.
     Provider,

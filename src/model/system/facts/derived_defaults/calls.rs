@@ -88,6 +88,13 @@ impl<'a> CallView<'a> {
         self.system().node(self.raw.to.as_ref()?)
     }
 
+    /// The timeout of one attempt: stated, else the default of its library or proxy, else the general default.
+    pub fn timeout(&self) -> Known<Or<Span, NoneWord>> {
+        resolve(self.system(), self.at.field("timeout"), self.raw.timeout, || {
+            self.timeout_of_client().or(*Defaults::<Call>::timeout())
+        })
+    }
+
     /// Its operations: stated, else those of the callee's datasets that the callee can use.
     pub fn operations(&self) -> Known<Vec<Ref<ToOperation>>> {
         resolve(self.system(), self.at.field("operations"), self.raw.operations.clone(), || {
