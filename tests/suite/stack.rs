@@ -66,13 +66,13 @@ const LINES: [Case; 6] = [
     (
         "envoy -> api:spring -> redis",
         "DDL-01/call.api-redis+call.envoy-api",
-        "`withTimeout(Duration.ofMillis(13500))`",
+        "`withTimeout(Duration.ofMillis(1000))`",
         &[("call.api-redis.timeout", "200ms")],
     ),
     (
         "haproxy -> api:go -> inventory",
         "DDL-03/call.haproxy-api",
-        "`timeout server 1000ms`",
+        "`timeout server 15000ms`",
         &[("call.haproxy-api.timeout", "10s"), ("call.api-inventory.timeout", "2s")],
     ),
 ];
@@ -236,6 +236,166 @@ fn no_fix_leaves_a_language_model_less_than_ten_seconds_until_its_latency_is_sta
     let measured = sketched("apigw -> chat:lambda -> openai");
     state(&measured, &[("service.openai.latency.p99", "400ms")]);
     assert!(timeouts(&measured).iter().any(|ms| *ms < 3000.0));
+}
+
+/// A front, a service and a provider whose healthy responses take up to 15 s.
+fn slow_provider(front: &str, policy: &str) -> Sandbox {
+    let sandbox = Sandbox::new();
+    let text = format!(
+        r#"schema = 7
+workload.agents = {{ entry_service = "{front}", rate_peak = "5/s" }}
+service.{front} = {{}}
+service.api = {{ built_with = ["fastapi"], replicas = 3, keep_alive = "65s", capacity = "200/s" }}
+service.search = {{ external = true, latency = {{ p50 = "8s", p99 = "15s" }} }}
+call.front = {{ from = "{front}", to = "api" }}
+call.api-search = {{ from = "api", to = "search", attempts = 1{policy} }}
+"#
+    );
+    sandbox.write(FILE, &text);
+    sandbox
+}
+
+fn simulated(sandbox: &Sandbox) -> (i32, String) {
+    let run = sandbox.run(&["simulate", FILE, "--fault", "capacity:api", "--seeds", "1"]);
+    (run.code, run.out.split_whitespace().collect::<Vec<_>>().join(" "))
+}
+
+#[test]
+fn a_simulation_takes_the_timeout_of_the_stack_and_invents_none_that_healthy_calls_exceed() {
+    for (front, timeout) in [("alb", "1min"), ("apigw", "29s"), ("haproxy", "none"), ("edge", "none")] {
+        let (code, out) = simulated(&slow_provider(front, r#", timeout = "20s""#));
+        assert!(code == 0 && out.contains(&format!("call.front.timeout = {timeout}")), "{front}: {out}");
+    }
+    // httpx gives up after 5 s.
+    let (code, out) = simulated(&slow_provider("alb", ""));
+    assert!(code == 1 && out.contains("call.api-search.timeout = 5s"), "{out}");
+}
+
+#[test]
+fn a_wait_that_the_default_of_a_proxy_ends_is_not_called_endless() {
+    for (front, expected) in [("alb", "wait without a stated timeout"), ("haproxy", "wait without a timeout")] {
+        let row = failure(&slow_provider(front, r#", timeout = "20s""#), "api hangs");
+        assert!(row.contains(expected), "{front}: {row}");
+    }
+}
+
+#[test]
+fn a_check_names_an_unknown_stack_and_offers_the_nearest() {
+    for (names, expected) in [
+        (r#"["fastpai"]"#, "No defaults are known for fastpai (did you mean fastapi?)."),
+        (r#"["django", "Celary"]"#, "No defaults are known for Celary (did you mean celery?)."),
+        (r#"["cobol", "zig"]"#, "No defaults are known for cobol or zig."),
+    ] {
+        let sandbox = Sandbox::new();
+        sandbox.write(FILE, &format!("schema = 7\nservice.api.built_with = {names}\n"));
+        let out = sandbox.run(&["check", FILE, "--design"]).ok().split_whitespace().collect::<Vec<_>>().join(" ");
+        assert!(out.ends_with(expected), "{out}");
+        assert!(checked(&sandbox)["not_checked"].to_string().contains(expected));
+    }
+}
+
+#[test]
+fn attempts_that_follow_only_a_refusal_multiply_no_load() {
+    let defaults = |line: &str| {
+        let sandbox = sketched(line);
+        sandbox.run(&["export", FILE]).ok();
+        let document = sandbox.read("docs/s.md");
+        document.lines().find(|line| line.starts_with("Defaults to confirm")).unwrap().to_owned()
+    };
+    for line in ["gateway:istio -> api", "haproxy -> api"] {
+        let listed = defaults(line);
+        assert!(listed.contains("no timeout") && !listed.contains("attempts"), "{line}: {listed}");
+    }
+    assert!(defaults("api:flask -> redis").contains("11 x"));
+}
+
+#[test]
+fn a_fix_may_raise_the_single_thread_of_a_server_many_times() {
+    let sandbox = sketched("api:flask");
+    state(&sandbox, &[("service.api.replicas", "2"), ("service.api.service_time.mean", "400ms")]);
+    let report = checked(&sandbox);
+    let edits = conditional(&report).into_iter().flat_map(|own| own["fixes"].as_array().unwrap());
+    let mut edits = edits.filter_map(|fix| fix["edits"].as_array()).flatten();
+    let threads = edits.find(|edit| edit["path"] == "limit.api-threads.limit").unwrap_or_else(|| panic!("{report}"));
+    // 25 requests/s of 400 ms keep 10 threads of each instance busy.
+    assert!(threads["value"].as_u64().unwrap() > 10, "{threads}");
+}
+
+/// The conditional finding of a rule on an entity.
+fn risk(sandbox: &Sandbox, key: &str) -> Value {
+    let report = checked(sandbox);
+    let found = conditional(&report).into_iter().find(|own| own["key"].as_str().unwrap().starts_with(key));
+    found.unwrap_or_else(|| panic!("no {key}: {}", report["findings"])).clone()
+}
+
+#[test]
+fn a_default_of_threads_is_a_condition_although_the_timeout_is_stated() {
+    for (stack, share, default) in
+        [("flask", "0.02", "(1 at once)"), ("rails", "0.05", "(3 at once)"), ("spring", "0.9", "(200 at once)")]
+    {
+        let sandbox = sketched(&format!("api:{stack} -> stripe"));
+        let call = format!("[call.api-stripe]\ntimeout = \"27s\"\nattempts = 1\nper_request = {share}\n");
+        sandbox.write(FILE, &sandbox.read(FILE).replace("[call.api-stripe]\n", &call));
+        state(&sandbox, &[("service.api.replicas", "2")]);
+        let found = risk(&sandbox, "OVL-25");
+        assert!(found["text"].as_str().unwrap().contains(default), "{stack}: {found}");
+    }
+}
+
+#[test]
+fn a_fix_for_a_function_keeps_its_messages_from_being_redelivered() {
+    let sandbox = sketched("api -> sqs -> worker:lambda+python -> openai");
+    let fix = risk(&sandbox, "DDL-09")["fixes"][0].to_string();
+    assert!(fix.contains("`Timeout: 56`") && fix.contains("`VisibilityTimeout: 336`"), "{fix}");
+    state(&sandbox, &[("service.worker.time_limit", "56s")]);
+    assert!(risk(&sandbox, "OVL-11")["text"].as_str().unwrap().contains("SQS (a redelivery after 30s)"));
+    // The function is stopped before its message returns, however long its call could wait.
+    state(&sandbox, &[("service.worker.time_limit", "20s")]);
+    assert!(!checked(&sandbox)["findings"].to_string().contains("OVL-11"));
+}
+
+#[test]
+fn a_send_waits_for_its_broker_and_not_for_the_consumer() {
+    let sandbox = sketched("intake:lambda+boto3 -> sqs -> worker -> openai");
+    assert!(sandbox.run(&["check", FILE, "--design"]).ok().contains("intake is stopped while it waits for sqs"));
+    let fix = risk(&sandbox, "DDL-09/call.intake-sqs")["fixes"][0].to_string();
+    assert!(fix.contains("make 2 attempts of 1s"), "{fix}");
+}
+
+#[test]
+fn a_first_timeout_fits_the_kind_of_call() {
+    let first = |sandbox: &Sandbox, key: &str| {
+        let found = risk(sandbox, key);
+        let mut edits = found["fixes"][0]["edits"].as_array().unwrap().iter();
+        edits.find(|edit| edit["path"].as_str().unwrap().ends_with(".timeout")).unwrap()["value"].clone()
+    };
+    assert_eq!(first(&sketched("alb -> api:spring -> redis"), "DDL-01"), "1s");
+    assert_eq!(first(&sketched("orders:lambda -> stripe"), "DDL-09"), "15s");
+    let chain = sketched("web:go -> api:go -> inventory");
+    state(&chain, &[("call.api-inventory.timeout", "5s"), ("call.api-inventory.attempts", "2")]);
+    assert_eq!(first(&chain, "DDL-03/call.web-api"), "11s");
+}
+
+#[test]
+fn no_advice_contradicts_a_default() {
+    let has_advice =
+        |line: &str| checked(&sketched(line))["findings"].to_string().contains("no limit on the deliveries");
+    assert!(has_advice("api -> jobs:queue -> worker"));
+    assert!(!has_advice("api -> celery -> worker") && !has_advice("api -> sidekiq"));
+}
+
+#[test]
+fn a_line_says_which_of_its_names_bring_no_defaults() {
+    for (line, reading) in [
+        ("api:flask+htpx -> postgres", "Did you mean httpx?"),
+        ("api:node+axois -> pay", "Did you mean axios?"),
+        ("api_gateway -> orders", "write `api-gateway:api_gateway`"),
+    ] {
+        let sandbox = Sandbox::new();
+        let run = sandbox.run(&["new", FILE, line]);
+        assert!(format!("{}{}", run.out, run.err).contains(reading), "{line}: {}", run.out);
+        assert_eq!(brief::read(&sandbox.read(FILE)).unwrap().call.len(), 1, "{line}");
+    }
 }
 
 fn compose(service: &str) -> String {

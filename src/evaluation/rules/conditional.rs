@@ -4,7 +4,7 @@
 
 use super::keys::{Ids, unsettled, with_text};
 use super::merge::Located;
-use super::{Finding, FindingSummary, Judged, Listed, Method, Severity, Topic};
+use super::{Finding, FindingSummary, Grade, Judged, Listed, Method, Severity, Topic};
 use crate::collect::CollectVec;
 use crate::evaluation::flows;
 use crate::evaluation::model_check::claims::bounded;
@@ -21,8 +21,8 @@ use crate::text::{Phrase, phrase};
 struct WithDefaults {
     /// Its errors and warnings that depend on a default, each made conditional.
     findings: Vec<Finding>,
-    /// All its problems.
-    problems: Vec<FindingSummary>,
+    /// All its findings; `None` if the defaults do not fit the brief.
+    all: Option<Vec<FindingSummary>>,
     is_pending: bool,
 }
 
@@ -90,11 +90,10 @@ fn judged<'a>(w: &'a System<'_>) -> &'a WithDefaults {
                 findings.push(made_conditional(finding, &defaults, w, &judged.system));
             }
         }
-        let problems = all.iter().filter(|key| key.grade().is_problem()).cloned().collect_vec();
         let is_pending = evidence(&judged.system).is_pending
             || bounded(&judged.system, judged.figures()).is_pending
             || flows::bounded(&judged.system).is_pending;
-        WithDefaults { findings, problems, is_pending }
+        WithDefaults { findings, all: Some(all), is_pending }
     })
 }
 
@@ -105,8 +104,8 @@ pub(crate) fn is_pending(w: &System<'_>) -> bool {
 
 fn defaults_behind<'p>(finding: &Finding, all: &'p [Presumed]) -> Vec<&'p Presumed> {
     let mut found: Vec<&Presumed> = Vec::new();
-    for input in &finding.trace.inputs {
-        let Some(own) = all.iter().find(|own| own.gives(&input.at)) else { continue };
+    for at in finding.trace.inputs.iter().map(|input| &input.at).chain(&finding.paths) {
+        let Some(own) = all.iter().find(|own| own.gives(at)) else { continue };
         // A timeout says little without the attempts that each take it, and a detail nothing without its subject.
         let is_main = |other: &&Presumed| match own.aspect {
             Some(Aspect::Timeout) => {
@@ -140,6 +139,12 @@ fn made_conditional(mut finding: Finding, defaults: &[&Presumed], w: &System<'_>
     }
     let is_unstated = |at: &FieldRef| at.kind == "limit" && !w.written().limit.contains_key(at.name());
     finding.trace = finding.trace.presuming(&|at| defaults.iter().any(|own| own.gives(at)), &is_unstated);
+    // A limit can be the cause of a finding without being among its inputs.
+    for own in defaults.iter().filter(|own| finding.paths.contains(&own.at)) {
+        if finding.trace.inputs.iter().all(|input| input.at != own.at) {
+            finding.trace.presume(own.at);
+        }
+    }
     finding.severity = finding.severity.min(Severity::Warn);
     finding.trace.attach(Condition { headline, defaults: defaults.iter().copied().cloned().collect_vec() });
     let condition = in_words(defaults);
@@ -161,12 +166,14 @@ pub(crate) fn in_words(defaults: &[&Presumed]) -> Phrase {
 }
 
 /// Adds the conditional findings to those of a brief, each in place of an open point on the same matter.
+/// Drops the open points and the advice that the defaults settle.
 pub(super) fn join_to<T: Located>(w: &System<'_>, found: &mut Vec<T>, convert: fn(&Finding) -> T) {
     if w.presumed().is_empty() {
         return;
     }
-    let WithDefaults { findings, problems, .. } = judged(w);
-    let stays: Ids<'_> = problems.iter().map(FindingSummary::id).collect();
+    let WithDefaults { findings, all: Some(all), .. } = judged(w) else { return };
+    let problems: Ids<'_> = all.iter().filter(|key| key.grade().is_problem()).map(FindingSummary::id).collect();
+    let stays: Ids<'_> = all.iter().map(FindingSummary::id).collect();
     let is_proven = |own: &Finding| {
         found.iter().any(|known| known.rule() == own.rule && known.at() == own.at && known.grade().is_proven())
     };
@@ -178,8 +185,9 @@ pub(super) fn join_to<T: Located>(w: &System<'_>, found: &mut Vec<T>, convert: f
         let is_answered = known.rule().breaks.is_empty()
             && !awaited.is_empty()
             && awaited.iter().all(|at| w.presumed().iter().any(|own| own.gives(at)))
-            && !stays.contains(&(known.rule().id, known.at()));
-        !is_replaced && !is_answered
+            && !problems.contains(&(known.rule().id, known.at()));
+        let is_needless_advice = known.grade() == Grade::Advice && !stays.contains(&(known.rule().id, known.at()));
+        !is_replaced && !is_answered && !is_needless_advice
     });
     found.extend(new.into_iter().map(convert));
 }

@@ -79,6 +79,7 @@ pub struct Rule {
     pub title: &'static str,
     /// The harm of a proven finding, as the first words of a risk; empty where the title says it. `{part}` stands for its
     /// first entity, and `{caller}` and `{callee}` for the ends of its calls or the consumer of its queue.
+    /// `{awaited}` is the callee, or the broker for a message.
     /// `{owner}` and `{resource}` are the service of a limit and the thing that it counts, and `{check}` is the text
     /// of a check.
     #[doc(hidden)]

@@ -59,6 +59,11 @@ fn part_for(placeholder: &str, at: &[FieldRef], w: &System<'_>) -> Option<Phrase
             );
         }
         "{caller}" => calls.next()?.caller()?.id,
+        // The callee of a message is its consumer, but the sender waits for the broker.
+        "{awaited}" => {
+            let call = calls.next()?;
+            if call.is_to_broker() { call.broker()?.id } else { call.callee()?.id }
+        }
         _ => match deepest_call(at, w) {
             Some(call) => call.callee()?.id,
             None => w.queue(at.iter().find(|at| at.kind == "queue")?.name())?.consumer()?.id,

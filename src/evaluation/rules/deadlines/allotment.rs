@@ -3,6 +3,7 @@
 use super::healthy::shortest;
 use crate::evaluation::numbers::latency::calls::{callee_tail_ms, healthy_ms};
 use crate::evaluation::rules::prelude::*;
+use crate::model::brief::catalogue::stack::ComponentKind;
 use crate::model::system::timing::PLAUSIBLE;
 use crate::text::number::rounded;
 
@@ -21,6 +22,9 @@ const LOST_SYN_MS: f64 = 1000.0;
 const HANDSHAKE: f64 = 3.0;
 /// A longer time limit is one for jobs, and says nothing about the time of a request.
 const SHORT_TIME_LIMIT_MS: f64 = 60_000.0;
+/// The timeouts to start with where nothing is measured. A proxy carries every kind of request, so it gets Envoy's default.
+const FIRST_MS: f64 = 1000.0;
+const FIRST_OF_PROXY_MS: f64 = 15_000.0;
 /// The share of the threads of its caller that a hanging callee may hold.
 const HELD_THREADS: f64 = 0.25;
 
@@ -117,19 +121,23 @@ pub(super) fn tight(w: &System<'_>, c: &CallView<'_>) -> Option<Span> {
 
 /// The timeout for the fix of a single call, with its reason.
 pub(super) fn proposed(w: &System<'_>, c: &CallView<'_>) -> (Span, &'static str) {
+    // The times of its callee are those of the consumer.
+    if c.is_to_broker() {
+        return (Span::natural(FIRST_MS), "no measurements yet");
+    }
     match (allotted(w, c).filter(|own| own.attempts > 0), tight(w, c)) {
         (Some(own), _) if own.is_shortened => (Span::base(own.timeout), "its share of the deadline"),
         (Some(own), _) => (Span::base(own.timeout), "well above the usual latency"),
         (None, Some(least)) => (least, "well above the usual latency"),
         (None, None) => {
             if let Some(usual) = slow_provider_ms(w, c) {
-                return (rounded_up(PLAUSIBLE * usual), "a model needs seconds to answer");
+                return (rounded_up(PLAUSIBLE * usual), "its provider needs seconds to answer");
             }
             let time_limit = c.callee().and_then(|callee| *callee.stated().time_limit()).map(Span::get);
             let (usual, why) = match (by_threads(w, c), time_limit.filter(|ms| *ms <= SHORT_TIME_LIMIT_MS)) {
                 (Some(timeout), _) => (timeout, "a hanging callee then holds a quarter of the threads"),
                 (None, Some(ms)) => (exact_span(ms + 1000.0), "just above the time limit of its callee"),
-                (None, None) => (Span::natural(1000.0), "no measurements yet"),
+                (None, None) => unmeasured(w, c),
             };
             let least = rounded_up(PLAUSIBLE * healthy_ms(c));
             if usual.get() < least.get() { (least, "five times the usual time") } else { (usual, why) }
@@ -137,9 +145,23 @@ pub(super) fn proposed(w: &System<'_>, c: &CallView<'_>) -> (Span, &'static str)
     }
 }
 
+/// A timeout to start with.
+fn unmeasured(w: &System<'_>, c: &CallView<'_>) -> (Span, &'static str) {
+    let is_of_proxy = c.made_with().is_some_and(|own| own.component.kind == ComponentKind::Proxy);
+    let usual = if is_of_proxy && c.stated().via().is_none() { FIRST_OF_PROXY_MS } else { FIRST_MS };
+    let mut below = 0.0_f64;
+    for call in c.callee().into_iter().flat_map(|callee| w.calls_from(callee.id)).filter(CallView::is_awaited) {
+        below = below.max(call.stated_timeout_ms().unwrap_or(0.0) * f64::from(call.attempts_made()));
+    }
+    if (usual..=SHORT_TIME_LIMIT_MS).contains(&below) {
+        return (exact_span((1.1 * below / 1000.0).ceil() * 1000.0), "just above the calls that it waits for");
+    }
+    (Span::natural(usual), "no measurements yet")
+}
+
 /// The time that a fix leaves for a healthy call, ms.
 pub(super) fn needed_ms(w: &System<'_>, c: &CallView<'_>) -> f64 {
-    healthy_ms(c).max(slow_provider_ms(w, c).unwrap_or(0.0))
+    if c.is_to_broker() { 0.0 } else { healthy_ms(c).max(slow_provider_ms(w, c).unwrap_or(0.0)) }
 }
 
 /// The usual time of the slowest provider for which a call waits, directly or not, if its latency is not stated.
@@ -174,7 +196,7 @@ pub(in crate::evaluation::rules) fn by_threads(w: &System<'_>, c: &CallView<'_>)
     let attempts = if c.retries() { c.retry().within_budget() } else { 1.0 };
     let ms = 1000.0 * HELD_THREADS * all / (c.admitted().filter(|load| load.proven > 0.0)?.peak * attempts);
     let ms = even(ms.min(LONGEST_MS), 0.0);
-    (ms >= LOST_SEGMENT_MS.max(TIGHT * healthy_ms(c))).then(|| Span::natural(ms))
+    (ms >= LOST_SEGMENT_MS.max(TIGHT * needed_ms(w, c))).then(|| Span::natural(ms))
 }
 
 /// The p99 of the round trip, which the latency of an external service includes.

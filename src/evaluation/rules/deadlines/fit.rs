@@ -52,6 +52,26 @@ pub(super) fn suggested(w: &System<'_>, c: &CallView<'_>) -> (Span, Phrase) {
     fits.filter(|fits| fits.get() < usual.get()).map_or((usual, why), |fits| (fits, who.describe(w)))
 }
 
+/// The default of a library says nothing about the time that a call needs, so it gives way to the timeout that a call
+/// without one would get, if it can then keep a retry, or its only attempt, within `room` ms.
+pub(super) fn in_place_of_default(w: &System<'_>, c: &CallView<'_>, room: f64) -> Option<(Phrase, Vec<Edit>)> {
+    let default = Span::parse(c.made_with()?.timeout()?.value()?).ok()?;
+    let wait = wait_of(c, &mut Provenance::new())?;
+    if c.stated().via().is_some() || wait.timeout != Some(default.get()) {
+        return None;
+    }
+    let (usual, why) = proposed(w, c);
+    let (timeout, made) = (set(&c.at, "timeout", usual.to_string()), c.attempts_made());
+    match attempts_that_fit(room, usual.get(), &wait.backoff, made).ok()? {
+        all if all == made => Some((phrase!("set the timeout to {usual} ({why})"), vec![timeout])),
+        fewer @ 2.. => {
+            let edits = vec![set(&c.at, "attempts", i64::from(fewer)), timeout];
+            Some((phrase!("make {fewer} attempts of {usual} ({why})"), edits))
+        }
+        _ => None,
+    }
+}
+
 /// Whether the timeout of a call may fall from `from` to `to` ms.
 fn may_shorten(w: &System<'_>, c: &CallView<'_>, from: f64, to: f64) -> bool {
     let (p99, carried) = (callee_p99(c), c.carried());
@@ -96,6 +116,7 @@ fn shorter(w: &System<'_>, c: &CallView<'_>, own: f64) -> Vec<(Phrase, Vec<Edit>
     let room = super::allotment::allotted(w, c).map_or(room, |share| room.min(share.total()));
     let suits = |each: &Span| each.get() < own && may_shorten(w, c, own, each.get());
     let (mut out, attempts) = (Vec::new(), wait.attempts);
+    out.extend(in_place_of_default(w, c, room));
     if attempts > 1
         && let Ok(Some(each)) = timeout_that_fits(room, attempts, &wait.backoff)
         && let Some(each) = down(each).filter(suits)

@@ -35,15 +35,16 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         if c.stated().idle_timeout().is_some() || callee.stated().keep_alive().is_some() {
             let mut t = out.trace();
             let idle = t.take(c.idle_timeout()).map(limit);
-            let reuse = Reuse { at: &c.at, field: "idle_timeout", by: "the caller", idle, is_retried: repeated(&c) };
+            let by = c.caller().map_or_else(|| phrase!("the caller"), |caller| phrase!("{}", caller.id));
+            let reuse = Reuse { at: &c.at, field: "idle_timeout", by: &by, idle, is_retried: repeated(&c) };
             compare(rule, &reuse, &callee, t, out);
         }
     }
     for s in w.services().filter(|s| s.stated().balancer_idle_timeout().is_some()) {
         let mut t = out.trace();
         let idle = t.take(s.balancer_idle_timeout()).map(Span::get);
-        let reuse =
-            Reuse { at: &s.at, field: "balancer_idle_timeout", by: "its load balancer", idle, is_retried: false };
+        let by = phrase!("its load balancer");
+        let reuse = Reuse { at: &s.at, field: "balancer_idle_timeout", by: &by, idle, is_retried: false };
         compare(rule, &reuse, &s, t, out);
     }
 }
@@ -52,7 +53,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
 struct Reuse<'a> {
     at: &'a FieldRef,
     field: &'static str,
-    by: &'static str,
+    by: &'a Phrase,
     /// In ms.
     idle: Option<f64>,
     is_retried: bool,
@@ -78,14 +79,13 @@ fn compare(rule: &'static Rule, reuse: &Reuse<'_>, callee: &ServiceView<'_>, mut
             callee.id,
             seconds(kept)
         );
-        let finding = if *at == callee.at { finding.says(text) } else { finding.about(text) };
-        let mut finding = finding.because(callee.at.field("keep_alive")).fields([field]);
+        let mut finding = finding.says(text).because(callee.at.field("keep_alive")).fields([field]);
         if idle.is_finite() {
             let longer = beyond(idle);
             let words = phrase!("let {} keep connections for {longer}", callee.id);
             finding = finding.fix(0, words, vec![set(&callee.at, "keep_alive", longer)]);
         }
         let shorter = round_span(0.8 * kept, false);
-        finding.set(1, format!("let {by} close idle connections after {shorter}"), field, shorter)
+        finding.set(1, phrase!("let {by} close idle connections after {shorter}"), field, shorter)
     });
 }

@@ -32,6 +32,8 @@ mod without_shedding;
 
 pub(super) use relief::more_instances;
 
+pub(super) use redelivered::visibility_for;
+
 use super::Rule;
 use crate::evaluation::rules::prelude::*;
 pub(crate) use hanging_provider::RULE as TAKES_ALL_THREADS;

@@ -14,8 +14,17 @@ const IN_FILES: InFiles = InFiles {
     ..InFiles::new(20, Proof::Files)
 };
 
+/// AWS recommends six times the timeout of a function, which leaves time for retries after throttling.
+pub(in crate::evaluation::rules) fn visibility_for(time_limit: Span) -> Span {
+    exact_span(6.0 * time_limit.get())
+}
+
 /// The call for which a service may wait longest, and for how long, ms. Only stated times count.
 fn slowest_call<'a>(w: &'a System<'a>, s: &ServiceView<'a>, t: &mut Provenance) -> Option<(CallView<'a>, f64)> {
+    // Its time limit ends every wait.
+    if s.time_limit().stated() {
+        return None;
+    }
     let waits = |c: &CallView<'_>| *c.stated().r#async() != Some(true) && c.timeout().stated();
     let calls = w.calls_from(s.id).filter(waits).filter(|c| c.attempts().stated());
     let times = calls.filter_map(|c| {
@@ -50,8 +59,7 @@ fn check(rule: &'static Rule, q: &QueueView<'_>, out: &mut Out<'_>) {
     } else if let Some(limit) = longer(&s.time_limit()) {
         t.take(s.time_limit());
         return out.report_at(error_if(doubles), rule, &[&q.at], t, |finding| {
-            // AWS recommends six times the timeout of a function, which leaves time for retries after throttling.
-            let (enough, seconds) = (exact_span(6.0 * limit.get()), |time: Span| show_short(time.get() / 1000.0));
+            let (enough, seconds) = (visibility_for(limit), |time: Span| show_short(time.get() / 1000.0));
             finding
                 .says(phrase!(
                     "{} redelivers messages after {}s, but {} may work on one for {}s",
