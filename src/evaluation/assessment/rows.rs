@@ -110,7 +110,8 @@ pub fn found(finding: &Finding, waived: bool) -> Found {
     let mut text = finding.text.clone();
     let rests = finding.rests_on();
     let rests = if rests.is_empty() { String::new() } else { format!("Based on defaults: {}.", rests.join(", ")) };
-    if let Some(condition) = finding.holds_if() {
+    // A conditional finding begins with its condition.
+    if let Some(condition) = finding.holds_if().filter(|_| !finding.is_conditional()) {
         let _ = write!(text, "\nOnly if {condition}.");
     }
     let doable = finding.fixes.iter().find(|f| !f.edits.is_empty());

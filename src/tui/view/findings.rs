@@ -194,6 +194,8 @@ fn lines(app: &App, row: &Row, (cells, whole): (usize, bool), t: &Theme) -> Vec<
     let found = || app.session.worst_of(row);
     let words = match row.about {
         About::Rule => key.rule.title.to_owned(),
+        // Its condition would fill the line.
+        _ if key.is_conditional() => key.headline(&app.session.facts.system()).into_string(),
         _ => {
             found().and_then(|f| f.text.lines().next().map(str::to_owned)).unwrap_or_else(|| key.rule.title.to_owned())
         }

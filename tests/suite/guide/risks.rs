@@ -272,3 +272,12 @@ fn a_risk_that_only_keeps_its_place_keeps_the_change_that_mends_it() {
         assert_eq!(document.contains("As for risk 1"), has_fix, "{document}");
     }
 }
+
+#[test]
+fn a_conditional_finding_is_listed_by_its_harm_and_names_its_condition_once() {
+    let mut app = begun(NEW, "Which parts = alb -> api:node");
+    walk(&mut app, "<f3>");
+    let screen = words(&mut app);
+    assert!(screen.contains("? requests to api fail on idle"), "{screen}");
+    assert_eq!(screen.matches("if alb keeps the default of ALB").count(), 1, "{screen}");
+}
