@@ -156,9 +156,8 @@ fn split_at_plus(text: &str) -> Vec<&str> {
     let (mut parts, mut start) = (Vec::new(), 0);
     for (at, _) in text.match_indices('+') {
         let (before, next) = (&text[start..at], text[at + 1..].split(['+', ' ']).next().unwrap_or_default());
-        let first = before.split_once(':').and_then(|(_, stack)| stack.split('+').next());
-        let is_stack = first.is_some_and(|first| [first, next].iter().any(|word| Component::named(word).is_some()));
-        if !is_stack || before.ends_with(' ') || next.is_empty() {
+        let is_misspelt = || Component::nearest(next).is_some_and(|known| strsim::osa_distance(known, next) <= 1);
+        if !before.contains(':') || before.ends_with(' ') || Component::named(next).is_none() && !is_misspelt() {
             parts.push(before);
             start = at + 1;
         }
