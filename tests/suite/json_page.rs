@@ -130,6 +130,7 @@ review two-copies.brief.toml --by Ana --waive RTY-04/call.web-store --until 2027
 check two-copies.brief.toml --json
 check demo.brief.toml --all --json
 check change.toml --json
+check misspelt.toml --json
 diagnose --symptom retry-storm --answer 5.3.q2=yes --answer 5.3.q1=no --json
 diagnose two-copies.brief.toml --symptom retry-storm --json
 diagnose storm.brief.toml --json
@@ -165,6 +166,7 @@ fn every_key_is_described_and_every_described_key_is_printed() {
         w.write(file.file_name().unwrap().to_str().unwrap(), &std::fs::read_to_string(&file).unwrap());
     }
     w.write("demo.brief.toml", dsbench::templates::DEMO);
+    w.write("misspelt.toml", "schema = 7\nservice.api.built_with = ['djnago']\n");
     w.write("broken.toml", "schema = 1\n[service.a]\ncapacity = 5\n");
     let storm = "schema = 3\n[brief.incident]\nsymptoms = [\"load_stays_high\"]\ncapacity = \"1000/s\"\nattempts = 3\n";
     w.write("storm.brief.toml", storm).write("storm.jsonl", include_str!("../data/traces/retry-storm.jsonl"));

@@ -196,7 +196,7 @@ pub(in crate::evaluation::rules) fn by_threads(w: &System<'_>, c: &CallView<'_>)
     let attempts = if c.retries() { c.retry().within_budget() } else { 1.0 };
     let ms = 1000.0 * HELD_THREADS * all / (c.admitted().filter(|load| load.proven > 0.0)?.peak * attempts);
     let ms = even(ms.min(LONGEST_MS), 0.0);
-    (ms >= LOST_SEGMENT_MS.max(TIGHT * needed_ms(w, c))).then(|| Span::natural(ms))
+    (ms >= LOST_SEGMENT_MS.max(TIGHT * healthy_ms(c)).max(needed_ms(w, c))).then(|| Span::natural(ms))
 }
 
 /// The p99 of the round trip, which the latency of an external service includes.

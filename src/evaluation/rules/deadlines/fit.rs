@@ -52,8 +52,8 @@ pub(super) fn suggested(w: &System<'_>, c: &CallView<'_>) -> (Span, Phrase) {
     fits.filter(|fits| fits.get() < usual.get()).map_or((usual, why), |fits| (fits, who.describe(w)))
 }
 
-/// The default of a library says nothing about the time that a call needs, so it gives way to the timeout that a call
-/// without one would get, if it can then keep a retry, or its only attempt, within `room` ms.
+/// The default of a library says nothing about the time that a call needs, so it is replaced by the timeout that a
+/// call without one would get, if it can then keep a retry, or its only attempt, within `room` ms.
 pub(super) fn in_place_of_default(w: &System<'_>, c: &CallView<'_>, room: f64) -> Option<(Phrase, Vec<Edit>)> {
     let default = Span::parse(c.made_with()?.timeout()?.value()?).ok()?;
     let wait = wait_of(c, &mut Provenance::new())?;

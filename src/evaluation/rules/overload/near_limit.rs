@@ -5,6 +5,7 @@ use crate::evaluation::numbers::served::{Limit, World};
 use crate::evaluation::numbers::sizing::{Row, Subject, Weight, sizing};
 use crate::evaluation::rules::allotment;
 use crate::evaluation::rules::prelude::*;
+use crate::model::brief::catalogue::stack::Aspect;
 use crate::model::system::gates::{Copies, Gate};
 use crate::model::system::load::exceeds;
 
@@ -307,6 +308,13 @@ impl Resource<'_> {
     }
 }
 
+/// Then its single thread was not chosen.
+fn has_one_thread_by_default(l: &LimitView<'_>) -> bool {
+    let Some(service) = l.stated().service().as_ref().and_then(|id| l.system().service(id)) else { return false };
+    let default = service.hosts().iter().find_map(|host| host.fact(Aspect::Threads)?.value()?.parse::<u64>().ok());
+    default == Some(1)
+}
+
 fn check(rule: &'static Rule, l: &LimitView<'_>, out: &mut Out<'_>) {
     let mut trace = out.trace();
     let Some(limit) = out.needed(trace.take(l.limit()), rule, &l.at, &trace) else { return };
@@ -349,7 +357,7 @@ fn check(rule: &'static Rule, l: &LimitView<'_>, out: &mut Out<'_>) {
             finding = more_instances(finding, l, worst.need * HEADROOM / limit);
         }
         // One thread is a design: a machine for each job, or work that must not run in parallel.
-        if limit == 1.0 && *l.stated().kind() == Some(ResourceLimitKind::Threads) {
+        if limit == 1.0 && *l.stated().kind() == Some(ResourceLimitKind::Threads) && !has_one_thread_by_default(l) {
             // A number of instances is tried on the whole brief, and advice must not bring it back if it does harm.
             let has_number = finding.fixes.iter().any(|fix| !fix.edits.is_empty());
             return finding.advise(if has_number { "shorten the work" } else { "add instances, or shorten the work" });

@@ -31,7 +31,7 @@ fn count(known: &Known<u64>) -> u32 {
     small(known.value.unwrap_or(1))
 }
 
-/// No running system has a timeout that its healthy calls exceed, so the general default gives way to their stated time.
+/// No running system has a timeout that its healthy calls exceed, so the general default is dropped if it is too short.
 pub(super) fn timeout_of(c: &CallView<'_>) -> Known<Or<Span, NoneWord>> {
     let timeout = c.timeout();
     let is_general = timeout.origin.assumed() && c.timeout_of_client().is_none();
