@@ -313,9 +313,8 @@ fn attempts_that_follow_only_a_refusal_multiply_no_load() {
 fn a_fix_may_raise_the_single_thread_of_a_server_many_times() {
     let sandbox = sketched("api:flask");
     state(&sandbox, &[("service.api.replicas", "2"), ("service.api.service_time.mean", "400ms")]);
-    let report = checked(&sandbox);
-    let edits = conditional(&report).into_iter().flat_map(|own| own["fixes"].as_array().unwrap());
-    let mut edits = edits.filter_map(|fix| fix["edits"].as_array()).flatten();
+    let report = risk(&sandbox, "OVL-09");
+    let mut edits = report["fixes"][0]["edits"].as_array().unwrap().iter();
     let threads = edits.find(|edit| edit["path"] == "limit.api-threads.limit").unwrap_or_else(|| panic!("{report}"));
     // 25 requests/s of 400 ms keep 10 threads of each instance busy.
     assert!(threads["value"].as_u64().unwrap() > 10, "{threads}");

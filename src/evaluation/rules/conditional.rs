@@ -134,7 +134,13 @@ fn made_conditional(mut finding: Finding, defaults: &[&Presumed], w: &System<'_>
     let headline = finding.rule.headline_for(&finding.at, confirmed);
     for fix in &mut finding.fixes {
         let is_changed = |own: &&Presumed| fix.edits.iter().any(|edit| own.at.reads(edit.path()));
-        let tables = w.presumed().iter().filter(is_changed).flat_map(|own| own.table.iter().cloned()).collect_vec();
+        let mut tables = Vec::new();
+        for own in w.presumed().iter().filter(is_changed).filter(|own| !own.table.is_empty()) {
+            tables.extend(own.table.iter().cloned());
+            // A new limit on threads would otherwise reject the requests that its server queues.
+            let waits = w.presumed().iter().filter(|other| other.at == own.at.field("waits"));
+            tables.extend(waits.flat_map(Presumed::edits));
+        }
         fix.edits.splice(0..0, tables);
     }
     let is_unstated = |at: &FieldRef| at.kind == "limit" && !w.written().limit.contains_key(at.name());
