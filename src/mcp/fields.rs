@@ -8,11 +8,11 @@ use crate::model::brief::record::Record;
 use crate::model::brief::{Brief, Field, Ty, field_at};
 
 /// The fields in which people usually describe a system, by table.
-const COMMON: [(&str, &str); 10] = [
+const COMMON: [(&str, &str); 14] = [
     ("brief", "purpose owner criticality"),
-    ("workload.NAME", "entry_service datasets rate_peak deadline"),
+    ("workload.NAME", "entry_service datasets rate_peak rate_avg growth deadline"),
     ("slo.NAME", "workload sli objective threshold"),
-    ("service.NAME", "replicas capacity service_time.mean availability external datasets latency.p99"),
+    ("service.NAME", "replicas placement capacity service_time.mean availability external datasets latency.p99"),
     (
         "call.NAME",
         "from to timeout attempts backoff.kind backoff.jitter retry_budget.kind idempotency.mode async queue",
@@ -25,6 +25,10 @@ const COMMON: [(&str, &str); 10] = [
     ("queue.NAME", "on delivery consumers"),
     ("cache.NAME", "on store hit_ratio ttl"),
     ("lock.NAME", "purpose provider ttl hold_p99 fencing.token"),
+    ("failure.NAME", "mode stance"),
+    ("check.NAME", "text test"),
+    ("scenario.NAME", "text load during set"),
+    ("change.NAME", "after set"),
 ];
 
 /// For each table, its common fields with the form of their values.

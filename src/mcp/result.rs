@@ -88,6 +88,20 @@ impl Page {
     }
 }
 
+/// Splits a text between lines into parts of which two fill a page.
+pub(super) fn parts(text: &str) -> Vec<&str> {
+    let (mut parts, mut start, mut end) = (Vec::new(), 0, 0);
+    for line in text.split_inclusive('\n') {
+        if end > start && end + line.len() - start > PAGE_BYTES * 9 / 20 {
+            parts.push(&text[start..end]);
+            start = end;
+        }
+        end += line.len();
+    }
+    parts.push(&text[start..]);
+    parts
+}
+
 /// "Design: 1 error. 1 of 8 promises is broken. Review: 3 required answers missing."
 pub(super) fn verdict(facts: &Assessment) -> String {
     let n = Counts::of(&facts.keys.open);

@@ -23,6 +23,8 @@ pub(crate) struct ExportedFile {
     pub notes: Vec<String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub false_claims: Vec<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub wrong_figures: Vec<String>,
 }
 
 pub(crate) fn report<'a>(files: impl Iterator<Item = &'a ExportedFile>) -> ExportReport<'a> {

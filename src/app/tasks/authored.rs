@@ -94,8 +94,10 @@ pub(crate) fn plan_into<'a>(
     let folder = file.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
     let update = update_of(assessment, &brief.file_name().unwrap_or_default().to_string_lossy(), &old);
     let mut authored = Authored::new(brief, file.into(), old, update)?;
-    // Such a file takes only the blocks that its author wants, but its readers need to know of errors.
-    authored.update.absent.retain(|name| *name == "status");
+    // Such a file takes only the blocks that its author wants, but its readers need to know of errors. Claims
+    // tell them in the author's words.
+    let has_claims = authored.update.has_claims;
+    authored.update.absent.retain(|name| *name == "status" && !has_claims);
     let (name, text) =
         (file.file_name().unwrap_or_default().to_string_lossy().into_owned(), authored.update.text.clone());
     let false_claims = located(file, &authored.update.false_claims);
@@ -143,6 +145,10 @@ impl Authored {
     /// A message for each marker that is neither compared nor updated.
     pub(crate) fn skipped(&self) -> Vec<String> {
         located(&self.path, &self.update.skipped)
+    }
+
+    pub(crate) fn wrong_figures(&self) -> Vec<String> {
+        located(&self.path, &self.update.wrong_figures)
     }
 
     /// Remarks that do not stop an export.

@@ -79,7 +79,9 @@ impl Planned<'_> {
             .map(|authored| (authored.update.changed.clone(), authored.notes()))
             .unwrap_or_default();
         notes.extend(self.notices.iter().cloned());
-        ExportedFile { brief: shown(self.brief), file, state, blocks, notes, false_claims: self.false_claims.clone() }
+        let wrong_figures = self.authored.as_ref().map(Authored::wrong_figures).unwrap_or_default();
+        let false_claims = self.false_claims.clone();
+        ExportedFile { brief: shown(self.brief), file, state, blocks, notes, false_claims, wrong_figures }
     }
 
     fn check_replaceable(&self, dir: &OutDir) -> Result<(), Error> {

@@ -124,8 +124,8 @@ fn print(files: &[StatusLine], json: bool, context: &mut Context) -> io::Result<
         if matches!(file.state, FileState::OutOfDate | FileState::Edited) {
             print_blocks(file, &mut context.out)?;
         }
-        for claim in &file.false_claims {
-            writeln!(context.out, "{}", clean(claim))?;
+        for falsehood in file.wrong_figures.iter().chain(&file.false_claims) {
+            writeln!(context.out, "{}", clean(falsehood))?;
         }
         file.notes.iter().for_each(|note| context.say(&format!("note: {note}")));
     }

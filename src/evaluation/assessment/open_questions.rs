@@ -58,6 +58,7 @@ pub(crate) fn all_questions(w: &System<'_>, findings: &[Finding], listed: &[Risk
     };
     let mut all = Vec::from_iter(named(("hot-partition", hot_partition(w, listed))));
     all.extend(of_data.iter().filter_map(of_rule));
+    all.extend(guessed_clients(w, findings));
     let disks = sizing(w).rows.iter().filter(|row| row.resource == Resource::Disk && !is_row_dismissed(w, row));
     all.extend(disks.filter_map(|row| named((&format!("{}#disk", row.at), row.question_on_disk()))).take(2));
     let urgent = [
@@ -81,6 +82,23 @@ pub(crate) fn all_questions(w: &System<'_>, findings: &[Finding], listed: &[Risk
         ("poison-message", poison(w)),
     ];
     all.extend(last.into_iter().filter_map(named));
+    all
+}
+
+/// One for each call whose client is guessed, with the worst finding on its defaults.
+fn guessed_clients(w: &System<'_>, findings: &[Finding]) -> Vec<Question> {
+    let mut all: Vec<Question> = Vec::new();
+    for finding in findings.iter().filter(|finding| finding.certainty() == Certainty::Guessed) {
+        let fields = finding.waits_for();
+        let is_of_same_call = |asked: &FieldRef| fields.iter().any(|at| (at.kind, at.id) == (asked.kind, asked.id));
+        let is_asked = all.iter().flat_map(|question| &question.fields).any(is_of_same_call);
+        if is_asked || covering_risk(w.written(), finding.rule, &finding.at).is_some() {
+            continue;
+        }
+        if let Some(text) = finding.question_on_client() {
+            all.push(Question { id: finding.key(), text, fields });
+        }
+    }
     all
 }
 

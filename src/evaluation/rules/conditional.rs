@@ -51,6 +51,14 @@ impl Finding {
         if new.is_empty() { own.headline.clone() } else { phrase!("if {}: {}", in_words(&new), own.headline) }
     }
 
+    /// The question that settles a finding on a guessed client, with the harm that depends on it.
+    pub(crate) fn question_on_client(&self) -> Option<Phrase> {
+        let own = self.trace.attached::<Condition>()?;
+        let (client, values) = by_component(&own.defaults.iter().collect_vec()).into_iter().next()?;
+        let values = if values.is_empty() { String::new() } else { format!(" ({values})") };
+        Some(phrase!("Does {} use {} with its default{values}? Then {}", client.by, client.title(), own.headline))
+    }
+
     /// The defaults on which it depends; none unless it is conditional.
     pub(crate) fn defaults(&self) -> &[Presumed] {
         self.trace.attached::<Condition>().map_or(&[], |own| &own.defaults)
@@ -150,6 +158,9 @@ fn made_conditional(mut finding: Finding, defaults: &[&Presumed], w: &System<'_>
         if finding.trace.inputs.iter().all(|input| input.at != own.at) {
             finding.trace.presume(own.at);
         }
+    }
+    if defaults.iter().all(|own| own.of.is_guessed()) {
+        finding.trace.mark_as_guessed();
     }
     finding.severity = finding.severity.min(Severity::Warn);
     finding.trace.attach(Condition { headline, defaults: defaults.iter().copied().cloned().collect_vec() });

@@ -40,12 +40,12 @@ pub trait Listed {
 
     /// Whether it is an open point that holds if the components of the stack keep their defaults.
     fn is_conditional(&self) -> bool {
-        self.certainty() == Certainty::Conditional
+        matches!(self.certainty(), Certainty::Conditional | Certainty::Guessed)
     }
 
-    /// Whether it is listed among the risks: an error, a warning or a conditional finding.
+    /// Whether it is listed among the risks: an error, a warning, or a conditional finding on a stack that the brief names.
     fn is_risk(&self) -> bool {
-        self.grade().is_proven() || self.is_conditional()
+        self.grade().is_proven() || self.certainty() == Certainty::Conditional
     }
 
     fn group(&self) -> Group {

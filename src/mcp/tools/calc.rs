@@ -4,18 +4,23 @@ use super::prelude::*;
 use crate::app::tasks::calc::line::Line;
 use crate::app::tasks::calc::{CALCULATORS, Calculator, Inputs, Need};
 use crate::mcp::arguments::Object;
+use crate::model::brief::Brief;
 use crate::model::brief::reader::did_you_mean;
 use crate::text::clip::clip;
 
 pub(super) static CALC: Tool = Tool {
     name: "calc",
     title: "Run one calculation",
-    description: "Calculate one `formula` with units, or run a calculator: quorums, retry amplification, error budgets, \
+    description: "Calculate a `formula` with units, or run a calculator: quorums, retry amplification, error budgets, \
                   queues, tail latency, leases, hot keys and more. Without `inputs` it describes the calculator; \
                   without `calculator` it lists all.",
     access: Access::Reads,
     parameters: &[
-        optional("formula", Kind::Text, "Such as 150/s x 12 s, or a test with <=; see explain worksheet."),
+        optional(
+            "formula",
+            Kind::Text,
+            "Such as 150/s x 12 s, or a test with <=; several on a line each. See explain worksheet.",
+        ),
         optional("brief", Kind::Text, "The brief whose names the formula uses."),
         optional("calculator", Kind::Word(|| CALCULATORS.iter().map(|c| c.name).collect_vec()), "The calculator."),
         optional("inputs", Kind::Object, "Inputs by name, with units. For quorum: {\"n\": 3, \"r\": 1, \"w\": 1}."),
@@ -26,8 +31,7 @@ pub(super) static CALC: Tool = Tool {
 fn run(call: &Call) -> Outcome {
     let loaded = if call.arguments.text("brief").is_some() { Some(call.load()?) } else { None };
     if let Some(formula) = call.arguments.text("formula") {
-        let report = Line::parse(formula)?.calculate(loaded.as_ref().map(|loaded| &loaded.brief))?;
-        return done(json!({ "results": report.text.lines().collect_vec() }));
+        return done(json!({ "results": results_of(formula, loaded.as_ref().map(|loaded| &loaded.brief))? }));
     }
     if loaded.is_some() {
         return Err(Failure::new("only a formula uses a brief").hint("give `formula`, or leave out `brief`"));
@@ -55,6 +59,24 @@ fn run(call: &Call) -> Outcome {
     done(
         json!({ "results": rows, "unused_inputs": unused, "assumptions": report::calc::assumptions(calculator.numbers), "pages": calculator.numbers }),
     )
+}
+
+/// The lines of the result of one formula, or a line for each of several.
+fn results_of(formulas: &str, brief: Option<&Brief>) -> Result<Vec<String>, Failure> {
+    let calculate = |formula: &str| Line::parse(formula)?.calculate(brief);
+    if !formulas.trim().contains('\n') {
+        return Ok(calculate(formulas)?.text.lines().map(str::to_owned).collect_vec());
+    }
+    let mut results = Vec::new();
+    for formula in formulas.lines().map(str::trim).filter(|line| !line.is_empty()) {
+        // One mistake does not cost the other results.
+        let result = match calculate(formula) {
+            Ok(report) => report.text.replace('\n', "; "),
+            Err(failure) => [failure.lines, failure.hints].concat().join("\n"),
+        };
+        results.push(clip(&format!("{formula}: {result}"), 400));
+    }
+    Ok(first(results, 2 * LISTED))
 }
 
 fn read(calculator: &Calculator, given: &Object) -> Result<Inputs, Failure> {

@@ -1,5 +1,6 @@
 //! The tool `check`: the verdict on a brief, and its findings with their fixes.
 
+use super::limits;
 use super::prelude::*;
 use crate::evaluation::assessment::Assessment;
 use crate::evaluation::flows::Story;
@@ -23,8 +24,8 @@ pub(super) static CHECK: Tool = Tool {
         BRIEF,
         optional(
             "scope",
-            Kind::Word(|| vec!["design", "advice", "review", "promises", "failures", "statements"]),
-            "design (default) lists the problems of the system, advice the possible improvements, promises all promises with their evidence, failures what users see if any part fails, statements what `set` can dismiss, and review the answers, \
+            Kind::Word(|| vec!["design", "limits", "advice", "review", "promises", "failures", "statements"]),
+            "design (default) lists the problems of the system, limits your checks in every scenario, advice the possible improvements, promises all promises with their evidence, failures what users see if any part fails, statements what `set` can dismiss, and review the answers, \
              tests and alerts that are missing.",
         ),
         super::AT,
@@ -39,6 +40,9 @@ fn run(call: &Call) -> Outcome {
     let tried = call.tried(&loaded)?;
     let facts = assessment::of(&tried.as_ref().unwrap_or(&loaded).brief, Some(call.today));
     let scope = call.arguments.text("scope").unwrap_or("design");
+    if scope == "limits" {
+        return limits::list(call, &facts, &loaded.name);
+    }
     if scope == "failures" {
         let (rows, following) = call.page(&facts.failures().iter().collect_vec(), |row| json!(row.sentence()))?;
         return done(json!({ "verdict": verdict(&facts), "failures": rows, "next": following }));
@@ -118,6 +122,9 @@ fn finding(f: &Finding, facts: &Assessment, lines: &Lines<'_>) -> Value {
 fn after_check(brief: &str, facts: &Assessment, of_design: bool) -> Vec<Value> {
     let n = Counts::of(&facts.keys.open);
     let mut out = Vec::new();
+    if of_design && !facts.brief().check.is_empty() {
+        out.push(read_limits(brief));
+    }
     if of_design && n.errors + n.warnings > 0 {
         out.push(next(
             "set",
@@ -128,10 +135,16 @@ fn after_check(brief: &str, facts: &Assessment, of_design: bool) -> Vec<Value> {
     if n.required > 0 {
         out.push(next("ask", json!({ "brief": brief, "path": "required" }), "get the missing answers"));
     }
-    if n.errors == 0 {
+    if !facts.brief().check.is_empty() {
+        out.push(limits::write_prose(brief));
+    } else if n.errors == 0 {
         out.push(next("export", json!({ "brief": brief }), "write the document; it names the open points"));
     }
     out
+}
+
+fn read_limits(brief: &str) -> Value {
+    next("check", json!({ "brief": brief, "scope": "limits" }), "see each of your checks in every scenario")
 }
 
 /// The calls that follow a change of a brief.
@@ -140,6 +153,11 @@ pub(super) fn after_change(brief: &str, facts: &Assessment) -> Vec<Value> {
     let problems = n.errors + n.warnings + n.open_points > 0;
     let arguments = || json!({ "brief": brief });
     let mut out = Vec::from_iter(problems.then(|| next("check", arguments(), "see the findings with their fixes")));
+    if !facts.brief().check.is_empty() {
+        out.push(read_limits(brief));
+        return out;
+    }
+    out.push(limits::write_checks(brief));
     out.push(match n.required {
         0 => next("export", arguments(), "write the document"),
         _ => next("ask", arguments(), "get the open answers"),

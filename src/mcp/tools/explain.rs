@@ -3,7 +3,6 @@
 use super::prelude::*;
 use crate::evaluation::reference::{PAGES, terms};
 use crate::mcp::fields::{table, unknown};
-use crate::mcp::result::PAGE_BYTES;
 use crate::model::brief::path::named;
 use crate::model::brief::record::Record;
 use crate::model::brief::{Brief, Field, differences};
@@ -36,9 +35,7 @@ fn run(call: &Call) -> Outcome {
     // The ending asks for a page that has the name of a table.
     let Some(report) = report::explain::report(name.trim_end_matches(".md")) else { return folder(call, name) };
     let explanation = report.explanation;
-    let parts = parts(&explanation.text);
-    let (text, more) = call.page(&parts, |part| (*part).into())?;
-    let text: String = text.iter().filter_map(Value::as_str).collect();
+    let (text, more) = call.page_of_text(&explanation.text)?;
     let fields = explanation.fields.iter().take(LISTED).map(|field| compact(report::to_value(field)));
     done(json!({ "kind": explanation.kind, "text": text, "fields": fields.collect_vec(), "next": more }))
 }
@@ -84,18 +81,4 @@ fn folder(call: &Call, name: &str) -> Outcome {
     }
     let (pages, more) = call.page(&pages, |page| format!("{} {}", page.name, page.title).into())?;
     done(json!({ "pages": pages, "next": more }))
-}
-
-/// Splits a text between lines into parts of which two fill a page.
-fn parts(text: &str) -> Vec<&str> {
-    let (mut parts, mut start, mut end) = (Vec::new(), 0, 0);
-    for line in text.split_inclusive('\n') {
-        if end > start && end + line.len() - start > PAGE_BYTES * 9 / 20 {
-            parts.push(&text[start..end]);
-            start = end;
-        }
-        end += line.len();
-    }
-    parts.push(&text[start..]);
-    parts
 }

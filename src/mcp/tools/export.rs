@@ -6,23 +6,28 @@ use crate::app::tasks::export::{has_pictures, render, render_into};
 use crate::app::tasks::files::{self, NotWritten};
 use crate::app::tasks::handoff::{Request, default_folder, write_package};
 use crate::documents::export::Overrides;
+use crate::documents::export::blocks::{ChangedBlock, Reading};
 use crate::documents::review::handoff::{About, CLIENTS};
 use crate::mcp::result::verdict;
+use crate::text::clip::clip;
 
 const OTHER_FOLDER: &str = "give another folder as out, or ask the user to move the file";
 
 pub(super) static EXPORT: Tool = Tool {
     name: "export",
     title: "Write the document",
-    description: "Write the Markdown document for a design review (architecture brief, design, risks, rollout, change \
-                  list) and its record with all values and formulas. Only blocks between markers are replaced; see explain blocks.",
+    description: "With `into`, calculate the figures ({= formula}) and test the claims ({holds CHECK}) of a Markdown file \
+                  that you wrote. Returns the text as readers see it, false claims, and figures that are typed or wrong. \
+                  Without `into`, write a generated document and its record. Only text between markers is replaced; see \
+                  explain blocks.",
     access: Access::Creates,
     parameters: &[
         BRIEF,
         optional("out", Kind::Text, "Output folder. Default: docs."),
-        optional("into", Kind::Text, "Update only the blocks of this Markdown file."),
-        optional("check", Kind::Flag, "Write nothing; list stale blocks."),
+        optional("into", Kind::Text, "Your own Markdown file, or an existing RFC."),
+        optional("check", Kind::Flag, "Write nothing; list stale blocks, wrong figures and false claims."),
         optional("diagrams", Kind::Flag, "Also write diagrams as SVG."),
+        OFFSET,
     ],
     run: export,
 };
@@ -54,6 +59,7 @@ pub(super) static HANDOFF: Tool = Tool {
 fn export(call: &Call) -> Outcome {
     let (loaded, path) = (call.load()?, call.brief_path()?);
     let only_compares = call.arguments.flag("check") == Some(true);
+    let is_first_page = call.arguments.count("offset").unwrap_or(0) == 0;
     let (folder, planned) = if let Some(file) = call.arguments.text("into") {
         let (folder, file) = render_into(&loaded, &path, &call.root.admit(file)?)?;
         (folder, vec![file])
@@ -63,6 +69,12 @@ fn export(call: &Call) -> Outcome {
         let files = render(&loaded, &path, &out, &Overrides::default(), pictures)?;
         (out, files)
     };
+    let is_own_file = call.arguments.text("into").is_some();
+    let reading = (is_own_file && loaded.brief.has_live_text()).then(|| Reading::of(&planned[0].text, &loaded.brief));
+    let (text, following) = call.page_of_text(reading.as_ref().map_or("", |own| &own.text))?;
+    if !is_first_page {
+        return done(json!({ "text": text, "next": following }));
+    }
     call.unless_cancelled()?;
     let mut states = Vec::new();
     if only_compares {
@@ -79,18 +91,45 @@ fn export(call: &Call) -> Outcome {
             other => other.into(),
         })?;
     }
-    let (mut files, mut blocks, mut notes) = (Vec::new(), Vec::new(), Vec::new());
+    let mut files = Vec::new();
+    let mut blocks = Vec::new();
+    let mut notes = Vec::new();
+    let mut wrong_figures = Vec::new();
     for (file, (path, state)) in planned.iter().zip(states).take(LISTED) {
         let reported = file.reported(shown(&path), state);
         files.push(json!({ "file": reported.file, "state": state }));
-        blocks.extend(reported.blocks.iter().take(LISTED).map(|block| format!("{}, line {}", block.name, block.line)));
+        blocks.extend(reported.blocks.iter().filter_map(change_in_words));
+        wrong_figures.extend(reported.wrong_figures);
         notes.extend(reported.notes);
     }
     let facts = assessment::of_own(loaded.brief, Some(call.today));
     let false_claims = first(planned.iter().flat_map(|file| file.false_claims.clone()), LISTED);
-    done(
-        json!({ "files": files, "changed_blocks": blocks, "false_claims": false_claims, "notes": notes, "verdict": verdict(&facts) }),
-    )
+    done(json!({
+        "files": files,
+        "false_claims": false_claims,
+        "wrong_figures": first(wrong_figures, LISTED),
+        "changed_blocks": first(blocks, LISTED),
+        "typed_figures": reading.as_ref().map(typed_figures).unwrap_or_default(),
+        "checks_without_a_claim": reading.map(|own| first(own.unclaimed.iter().map(ToString::to_string), LISTED)).unwrap_or_default(),
+        "notes": notes,
+        "verdict": verdict(&facts),
+        "text": text,
+        "next": following,
+    }))
+}
+
+/// `None` for a figure that is calculated for the first time.
+fn change_in_words(block: &ChangedBlock) -> Option<String> {
+    let place = format!("{}, line {}", block.name, block.line);
+    if !block.name.starts_with('=') {
+        return Some(place);
+    }
+    if block.old.is_empty() { None } else { Some(clip(&format!("{place}: {} -> {}", block.old, block.new), 200)) }
+}
+
+fn typed_figures(reading: &Reading) -> Vec<String> {
+    let lines = reading.typed.iter().map(|(line, numbers)| clip(&format!("line {line}: {}", numbers.join(" | ")), 100));
+    first(lines, 2 * LISTED)
 }
 
 fn handoff(call: &Call) -> Outcome {

@@ -7,6 +7,7 @@ mod diagnose;
 mod explain;
 mod export;
 mod interview;
+mod limits;
 mod new;
 mod plan;
 mod scan;
@@ -22,7 +23,7 @@ use serde_json::Value;
 use super::arguments::{Arguments, Kind, Parameter, optional, required};
 use super::edits;
 use super::form::{Filled, Form};
-use super::result::{LISTED, Page, compact, first, merged, next};
+use super::result::{LISTED, Page, compact, first, merged, next, parts};
 use super::root::Root;
 use crate::app::store::error::shown;
 use crate::app::tasks::briefs::{self, Loaded};
@@ -198,5 +199,11 @@ impl Call {
             next(self.tool.name, self.arguments.with("offset", offset), format!("{left} more of {}", all.len()))
         };
         Ok((page.items, page.rest.map(more).into_iter().collect_vec()))
+    }
+
+    /// The same for a long text.
+    fn page_of_text(&self, text: &str) -> Result<(String, Vec<Value>), Failure> {
+        let (items, following) = self.page(&parts(text), |part| (*part).into())?;
+        Ok((items.iter().filter_map(Value::as_str).collect(), following))
     }
 }

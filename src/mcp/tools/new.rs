@@ -67,7 +67,8 @@ fn run(call: &Call) -> Outcome {
     let arguments = || json!({ "brief": name });
     let entities = entities(&brief);
     if entities.is_empty() {
-        let set = next("set", arguments(), "write what the user has already said");
+        let set =
+            next("set", arguments(), "state the facts: the parts in their tables, and every other figure in `values`");
         return done(
             json!({ "wrote": wrote, "field_formats": fields::common(), "next": [set, next("ask", arguments(), "get the rest")] }),
         );

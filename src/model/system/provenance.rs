@@ -272,6 +272,11 @@ impl Provenance {
         self.inputs.push(Part::Presumed(Input { at, origin: Origin::Assumed, shown: Shown::None }));
     }
 
+    /// Notes that the brief names none of the components whose defaults a conditional result presumes.
+    pub(crate) fn mark_as_guessed(&mut self) {
+        self.inputs.certainty = self.inputs.certainty.max(Certainty::Guessed);
+    }
+
     /// Marks all inputs so far as unable to change the result, because a stated value settles it alone.
     pub(crate) fn settle(&mut self) {
         let all = std::mem::take(self);

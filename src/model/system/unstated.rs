@@ -11,6 +11,8 @@ pub enum Certainty {
     Proven,
     /// It holds if the components that the brief names keep their defaults.
     Conditional,
+    /// It holds if a caller whose stack is not named uses the usual client of a provider, with its defaults.
+    Guessed,
     /// It depends on a quantity or a choice that is not stated.
     Open,
     /// It depends on how a product works, and the product is not named.

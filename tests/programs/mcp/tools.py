@@ -163,7 +163,7 @@ async def an_incident_leads_to_a_cause_and_its_record():
 async def the_plugin_and_the_manual_match_the_tools():
     plugin = REPOSITORY / "plugin"
     assert json.loads((plugin / ".mcp.json").read_text())["mcpServers"]["dsbench"] == {"command": "dsbench", "args": ["mcp"]}
-    skill = (plugin / "skills/architect/SKILL.md").read_text()
+    skill = "".join(page.read_text() for page in sorted((plugin / "skills/architect").rglob("*.md")))
     manual = (REPOSITORY / "reference/mcp.md").read_text()
     allowed = re.search(r"^tools: (.*)$", (plugin / "agents/reviewer.md").read_text(), re.M)[1].split(", ")
     async with connect() as server:

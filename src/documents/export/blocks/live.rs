@@ -3,7 +3,7 @@
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
 use super::examples::Examples;
-use super::markers::{HTML, Marker, MarkerProblem, closing, find, head_length, opening, pairs};
+use super::markers::{HTML, Marker, MarkerProblem, begins_line, closing, find, head_length, opening, pairs};
 use crate::collect::CollectVec;
 use crate::documents::export::escape::markdown;
 use crate::evaluation::numbers::checks::live::{printed, refutation};
@@ -15,7 +15,10 @@ use crate::text::markdown::{is_within, parser};
 /// The languages of fences that are drawn as a picture.
 const DIAGRAMS: [&str; 7] = ["mermaid", "plantuml", "puml", "dot", "graphviz", "d2", "kroki"];
 
-fn query(w: &System<'_>, argument: &str) -> Result<Query, String> {
+/// An invisible tag. Markdown takes a line that begins with a comment as HTML, but not one that begins with this.
+pub(super) const LINE_OPENER: &str = "<wbr>";
+
+pub(super) fn query(w: &System<'_>, argument: &str) -> Result<Query, String> {
     let checked = Query::in_text(argument).and_then(|query| Validation::new(w.written()).query(&query).map(|()| query));
     checked.map_err(|mistake| format!("in `{}`: {mistake}", crate::text::clip::clip(argument, 60)))
 }
@@ -57,7 +60,7 @@ pub(super) fn marked(text: &str, takes_braces: bool) -> Marked {
     let mut replacements = Vec::new();
     for (place, marker) in markers.iter().enumerate() {
         let is_closed = markers.get(place + 1).is_some_and(|next| next.closes);
-        if !marker.closes && marker.argument.starts_with('=') && !is_closed {
+        if marker.is_figure() && !is_closed {
             replacements.push((marker.bytes.end..marker.bytes.end, closing(marker.comment, "")));
         }
     }
@@ -91,7 +94,8 @@ pub(super) fn marked(text: &str, takes_braces: bool) -> Marked {
                 Ok(content) => {
                     let argument = content.split_whitespace().collect_vec().join(" ");
                     let end = if Query::is_claim(&argument) { String::new() } else { closing(comment, "") };
-                    replacements.push((span, opening(comment, &argument) + &end));
+                    let opener = if comment == HTML && begins_line(text, span.start) { LINE_OPENER } else { "" };
+                    replacements.push((span, format!("{opener}{}{end}", opening(comment, &argument))));
                 }
                 Err(mistake) => marked.problems.push(MarkerProblem { line: line(), text: mistake.to_string() }),
             }

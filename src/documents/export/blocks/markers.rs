@@ -38,6 +38,11 @@ impl Marker<'_> {
         self.comment == COMMENTS[1]
     }
 
+    /// Whether it opens the result of a formula.
+    pub(super) fn is_figure(&self) -> bool {
+        !self.closes && self.argument.starts_with('=')
+    }
+
     /// A claim prints nothing, so it needs no closing marker.
     pub(super) fn is_claim(&self) -> bool {
         !self.closes && Query::is_claim(self.argument)
@@ -52,6 +57,15 @@ pub(super) fn opening((start, end): (&str, &str), argument: &str) -> String {
 pub(super) fn closing((start, end): (&str, &str), checksum: &str) -> String {
     let gap = if start.starts_with('[') { "" } else { " " };
     format!("{start}{gap}{}{gap}{end}", format!("/{WORD} {checksum}").trim_end())
+}
+
+/// Whether only indentation and the signs of lists and quotes precede a byte in its line.
+pub(super) fn begins_line(text: &str, at: usize) -> bool {
+    let is_sign = |word: &str| {
+        let sign = word.trim_start_matches(|c: char| c.is_ascii_digit());
+        matches!(word, "-" | "*" | "+") || sign != word && matches!(sign, "." | ")") || word.chars().all(|c| c == '>')
+    };
+    text[..at].rsplit(['\n', '\u{feff}']).next().unwrap_or_default().split_whitespace().all(is_sign)
 }
 
 /// The length of the byte order mark and the front matter.

@@ -6,7 +6,10 @@ mod kinds;
 mod live;
 mod markers;
 mod parts;
+#[cfg(feature = "mcp")]
+mod reading;
 mod stated;
+mod typed;
 mod update;
 mod values;
 
@@ -16,6 +19,8 @@ pub(super) use checksum::{checksum, is_checksum, is_earlier_checksum};
 pub(crate) use live::has_placeholders;
 pub(super) use markers::head_length;
 pub(crate) use markers::{MarkerProblem, has_markers, skipped};
+#[cfg(feature = "mcp")]
+pub(crate) use reading::Reading;
 pub(super) use stated::stated;
 use update::update;
 pub(super) use update::update_authored;
@@ -188,6 +193,9 @@ fn without_markers(text: &str) -> String {
         out += &text[copied..marker.bytes.start];
         let rest = &text[marker.bytes.end..];
         let is_alone = out.is_empty() || out.ends_with('\n');
+        if out.ends_with(live::LINE_OPENER) {
+            out.truncate(out.len() - live::LINE_OPENER.len());
+        }
         copied = text.len() - if is_alone { rest.trim_start_matches('\n') } else { rest }.len();
     }
     out += &text[copied..];

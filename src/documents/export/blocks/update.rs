@@ -1,8 +1,8 @@
 //! Brings the blocks of an author's file up to date. Every byte outside them stays.
 
 use super::checksum::{checksum, is_replaceable};
-use super::markers::{Marker, MarkerProblem, closing, find, head_length, pairs, skipped};
-use super::{Contents, Form, live};
+use super::markers::{Marker, MarkerProblem, begins_line, closing, find, head_length, pairs, skipped};
+use super::{Contents, Form, live, typed};
 use crate::text::markdown::{code_ranges, is_within};
 
 const PLACEHOLDER_CHARACTERS: usize = 24;
@@ -20,6 +20,9 @@ pub(crate) struct Update {
     /// The markers that Markdown takes as code, perhaps by accident, and the figures in diagrams.
     pub skipped: Vec<MarkerProblem>,
     pub false_claims: Vec<MarkerProblem>,
+    /// The figures that an author has put between new markers, and that their formulas contradict.
+    pub wrong_figures: Vec<MarkerProblem>,
+    pub has_claims: bool,
     /// Whether braces of the author have become markers.
     pub has_new_markers: bool,
 }
@@ -45,11 +48,10 @@ pub(in crate::documents::export) fn update_authored(
     match update(&marked, contents) {
         Ok(mut update) if problems.is_empty() => {
             update.skipped.extend(skipped);
-            for claim in
-                find(&marked, head_length(&marked)).iter().filter(|marker| marker.is_claim() && !marker.is_mdx())
-            {
+            for claim in find(&marked, head_length(&marked)).iter().filter(|marker| marker.is_claim()) {
+                update.has_claims = true;
                 let place = Place::new(&marked, claim, claim);
-                if place.is_leading && place.form == Form::Inline {
+                if place.is_leading && place.form == Form::Inline && !claim.is_mdx() {
                     update.leading.push(claim.line);
                 }
             }
@@ -87,7 +89,13 @@ pub(super) fn update(text: &str, contents: &Contents<'_>) -> Result<Update, Vec<
             out.text += between;
         } else {
             out.text += &place.written(&new);
-            let is_placeholder = close.argument.is_empty() && place.form == Form::Inline && is_placeholder(&old);
+            let is_new = close.argument.is_empty() && place.form == Form::Inline;
+            let figure = if is_new && open.is_figure() { typed::Figure::read(&old) } else { None };
+            if let Some(text) = figure.as_ref().and_then(|own| own.contradiction(contents.page.system(), open.argument))
+            {
+                out.wrong_figures.push(MarkerProblem { line: open.line, text });
+            }
+            let is_placeholder = figure.is_some() || is_new && is_placeholder(&old);
             let edited = !old.is_empty() && !is_placeholder && !is_replaceable(&old, close.argument, &new);
             out.changed.push(ChangedBlock { name: open.argument.to_owned(), line: open.line, edited, old, new });
         }
@@ -137,10 +145,7 @@ impl<'t> Place<'t> {
         let form = if is_leading && after.trim().is_empty() { Form::Block } else { Form::Inline };
         let first_line = text[open.bytes.end..].split_once('\n').or(text.split_once('\n'));
         let line_end = if first_line.is_some_and(|(line, _)| line.ends_with('\r')) { "\r\n" } else { "\n" };
-        let is_bullet = |word: &str| {
-            matches!(word.trim_start_matches(|c: char| c.is_ascii_digit()), "-" | "*" | "+" | "." | ")" | ">")
-        };
-        Self { form, indent, line_end, is_leading: is_leading || indent.split_whitespace().all(is_bullet) }
+        Self { form, indent, line_end, is_leading: begins_line(text, open.bytes.start) }
     }
 
     fn content(&self, between: &str) -> String {

@@ -8,7 +8,7 @@ use crate::evaluation::numbers::outcome::Event;
 use crate::evaluation::numbers::served::{Served, World};
 use crate::evaluation::rules::conditional::{confirmed, in_words};
 use crate::model::brief::Delivery;
-use crate::model::brief::catalogue::stack::{Aspect, ComponentKind, Trouble};
+use crate::model::brief::catalogue::stack::{Aspect, Trouble};
 use crate::model::system::facts::CallView;
 use crate::model::system::resolved::Simulates;
 use crate::model::system::stack::{Presumed, Used, with_defaults};
@@ -128,8 +128,7 @@ fn of_record(used: Used, trouble: Trouble, at: FieldRef) -> impl Iterator<Item =
 
 /// Whether the setting of a client ends fewer waits than the stated timeout says.
 fn has_weak_timeout(call: &CallView<'_>, client: Used) -> bool {
-    // The name of a provider alone does not tell the language of its client.
-    if client.is_implied && client.component.kind == ComponentKind::Provider {
+    if client.is_guessed() {
         return false;
     }
     let Some(fact) = client.timeout() else { return false };

@@ -36,6 +36,11 @@ impl Used {
         Self { component, by, is_implied: false, language: None, store: None, threads: None }
     }
 
+    /// Whether it is the client of a provider, for a caller whose language is not known.
+    pub fn is_guessed(&self) -> bool {
+        self.is_implied && self.component.kind == ComponentKind::Provider
+    }
+
     pub fn fact(&self, aspect: Aspect) -> Option<&'static Fact> {
         let holds = |fact: &&Fact| {
             fact.about == Some(aspect)
