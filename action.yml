@@ -32,7 +32,7 @@ runs:
       id: version
       shell: bash
       run: |
-        hash=$(find "$GITHUB_ACTION_PATH"/{Cargo.toml,Cargo.lock,core,src,products,reference,templates} -type f -print0 | sort -z | xargs -0 cat | git hash-object --stdin)
+        hash=$(find "$GITHUB_ACTION_PATH"/{Cargo.toml,Cargo.lock,crates,src,products,reference,templates} -type f -print0 | sort -z | xargs -0 cat | git hash-object --stdin)
         echo "hash=$hash" >> "$GITHUB_OUTPUT"
     - name: Restore dsbench
       id: cache

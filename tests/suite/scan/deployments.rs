@@ -182,6 +182,16 @@ fn the_action_installs_outside_the_repository_whose_toolchain_may_be_older() {
 }
 
 #[test]
+fn the_action_hashes_only_paths_that_exist() {
+    let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR"));
+    let action = std::fs::read_to_string(root.join("action.yml")).unwrap();
+    let (paths, _) = action.split_once("\"$GITHUB_ACTION_PATH\"/{").unwrap().1.split_once('}').unwrap();
+    for path in paths.split(',') {
+        assert!(root.join(path).exists(), "{path}");
+    }
+}
+
+#[test]
 fn a_patch_leaves_a_value_that_other_functions_share() {
     let template = "Globals:\n  Function:\n    Timeout: 600\nResources:\n  Nightly:\n    Type: AWS::Serverless::Function\n  \
                     Ping:\n    Type: AWS::Serverless::Function\n    Properties: { Events: { Get: { Type: Api } } }\n";
