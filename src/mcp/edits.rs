@@ -38,6 +38,8 @@ pub(super) fn read(brief: &Brief, values: Option<&Object>, listed: &[Json]) -> R
     if wrong.is_empty() {
         return Ok(edits);
     }
+    // Each field of an entity repeats a mistake in its name.
+    wrong.dedup();
     Err(Failure::at(wrong).hint("nothing was changed; the tool explain describes the fields of a table, such as call"))
 }
 

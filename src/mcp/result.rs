@@ -11,7 +11,9 @@ use crate::order::Order;
 use crate::text::clip::clip;
 use crate::text::count;
 
-/// The items of a page take at most this many bytes, because some clients cut a result at 10 KiB.
+/// Some clients cut a result at 10 KiB.
+pub(super) const RESULT_BYTES: usize = 10_000;
+/// The items of a page leave room for the rest of their result.
 pub(super) const PAGE_BYTES: usize = 6_000;
 /// Items that a list without pages names.
 pub(super) const LISTED: usize = 12;

@@ -21,6 +21,8 @@ pub struct Unit {
     notation: Notation,
     time: &'static Measure,
     bytes: &'static Measure,
+    /// Whether only the number is printed, with the sign of its currency.
+    is_hidden: bool,
 }
 
 impl Quantity {
@@ -42,7 +44,7 @@ impl Quantity {
             Some(bytes) if notation.is_stated || dimension.bytes < 0 => bytes,
             written => amount(self.size / time.size.powi(dimension.time), written),
         };
-        Unit { dimension, notation, time, bytes }
+        Unit { dimension, notation, time, bytes, is_hidden: false }
     }
 }
 
@@ -95,6 +97,12 @@ impl Unit {
         Err(Mistake::new(0, quoted(text), "a unit or a noun, such as `%`, `min`, `/h` or `tokens/min`"))
     }
 
+    /// The same for a cell below a heading that names the unit.
+    #[must_use]
+    pub fn hidden(self) -> Self {
+        Self { is_hidden: true, ..self }
+    }
+
     /// One of this unit.
     pub fn one(&self) -> Quantity {
         let notation =
@@ -122,7 +130,7 @@ impl Unit {
     pub fn shared_with(&self, other: &Quantity) -> Self {
         let number = (other.size / self.size()).abs();
         let has_many_units = self.dimension.time > 0 || self.dimension.bytes > 0;
-        if has_many_units && number.is_normal() && !(0.01..10_000.0).contains(&number) {
+        if has_many_units && number.is_normal() && !(0.1..10_000.0).contains(&number) {
             return other.unit();
         }
         let mut unit = self.clone();
@@ -172,7 +180,13 @@ impl Unit {
             },
             None => format!("${amount}"),
         };
-        let figure = grouped(number.abs(), digits, self.is_share());
+        let mut figure = grouped(number.abs(), digits, self.is_share());
+        if powers.money > 0 && figure.split_once('.').is_some_and(|(_, cents)| cents.len() == 1) {
+            figure.push('0');
+        }
+        if self.is_hidden {
+            return text + &if powers.money > 0 { money(&figure) } else { figure };
+        }
         // A number has room for one unit above the slash.
         if powers.money > 0 {
             powers.money -= 1;

@@ -88,8 +88,9 @@ pub(crate) fn plan_into<'a>(
         if !skipped.is_empty() {
             return Err(Failure::at(skipped));
         }
-        let repair = "add the lines <!-- dsbench: status --> and <!-- /dsbench -->; `dsbench explain blocks` lists the other blocks";
-        return Err(Failure::new(format_args!("{} has no markers", shown(file))).hint(repair));
+        let tables = "add the lines <!-- dsbench: status --> and <!-- /dsbench -->; `dsbench explain blocks` lists the other blocks";
+        let figures = "to check a figure of yours, write <!-- dsbench: = FORMULA -->72%<!-- /dsbench -->; see `dsbench explain worksheet`";
+        return Err(Failure::new(format_args!("{} has no markers", shown(file))).hint(tables).hint(figures));
     }
     let folder = file.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
     let update = update_of(assessment, &brief.file_name().unwrap_or_default().to_string_lossy(), &old);
@@ -163,7 +164,7 @@ impl Authored {
         }
         for line in &self.update.leading {
             notes.push(format!(
-                "{file}:{line}: a marker at the start of a line turns off its Markdown. Keep a word before it in the same line"
+                "{file}:{line}: a marker at the start of a line turns off its Markdown. Keep a word or <wbr> before it in the same line"
             ));
         }
         notes

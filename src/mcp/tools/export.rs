@@ -8,7 +8,7 @@ use crate::app::tasks::handoff::{Request, default_folder, write_package};
 use crate::documents::export::Overrides;
 use crate::documents::export::blocks::{ChangedBlock, Reading};
 use crate::documents::review::handoff::{About, CLIENTS};
-use crate::mcp::result::verdict;
+use crate::mcp::result::{RESULT_BYTES, verdict};
 use crate::text::clip::clip;
 
 const OTHER_FOLDER: &str = "give another folder as out, or ask the user to move the file";
@@ -27,6 +27,7 @@ pub(super) static EXPORT: Tool = Tool {
         optional("into", Kind::Text, "Your own Markdown file, or an existing RFC."),
         optional("check", Kind::Flag, "Write nothing; list stale blocks, wrong figures and false claims."),
         optional("diagrams", Kind::Flag, "Also write diagrams as SVG."),
+        WHAT_IF,
         OFFSET,
     ],
     run: export,
@@ -57,8 +58,8 @@ pub(super) static HANDOFF: Tool = Tool {
 
 /// The templates of the user are outside the folder of the server, so the built-in ones apply.
 fn export(call: &Call) -> Outcome {
-    let (loaded, path) = (call.load()?, call.brief_path()?);
-    let only_compares = call.arguments.flag("check") == Some(true);
+    let (loaded, path) = (call.load_tried()?, call.brief_path()?);
+    let only_compares = call.arguments.flag("check") == Some(true) || call.arguments.object("what_if").is_some();
     let is_first_page = call.arguments.count("offset").unwrap_or(0) == 0;
     let (folder, planned) = if let Some(file) = call.arguments.text("into") {
         let (folder, file) = render_into(&loaded, &path, &call.root.admit(file)?)?;
@@ -104,18 +105,23 @@ fn export(call: &Call) -> Outcome {
     }
     let facts = assessment::of_own(loaded.brief, Some(call.today));
     let false_claims = first(planned.iter().flat_map(|file| file.false_claims.clone()), LISTED);
-    done(json!({
+    let report = json!({
         "files": files,
         "false_claims": false_claims,
         "wrong_figures": first(wrong_figures, LISTED),
         "changed_blocks": first(blocks, LISTED),
-        "typed_figures": reading.as_ref().map(typed_figures).unwrap_or_default(),
-        "checks_without_a_claim": reading.map(|own| first(own.unclaimed.iter().map(ToString::to_string), LISTED)).unwrap_or_default(),
         "notes": notes,
         "verdict": verdict(&facts),
-        "text": text,
-        "next": following,
-    }))
+    });
+    let remarks = reading.as_ref().map(remarks).unwrap_or_default();
+    let report = merged(report, remarks);
+    if let Some(own) = reading {
+        let whole = merged(report.clone(), json!({ "text": own.text }));
+        if whole.to_string().len() <= RESULT_BYTES {
+            return done(whole);
+        }
+    }
+    done(merged(report, json!({ "text": text, "next": following })))
 }
 
 /// `None` for a figure that is calculated for the first time.
@@ -127,9 +133,17 @@ fn change_in_words(block: &ChangedBlock) -> Option<String> {
     if block.old.is_empty() { None } else { Some(clip(&format!("{place}: {} -> {}", block.old, block.new), 200)) }
 }
 
-fn typed_figures(reading: &Reading) -> Vec<String> {
-    let lines = reading.typed.iter().map(|(line, numbers)| clip(&format!("line {line}: {}", numbers.join(" | ")), 100));
-    first(lines, 2 * LISTED)
+/// The help for an author who rereads their text.
+fn remarks(reading: &Reading) -> Value {
+    let typed = reading.typed.iter().map(|(line, numbers)| clip(&format!("line {line}: {}", numbers.join(" | ")), 80));
+    let unprinted = reading.unprinted.iter().map(|(name, line)| clip(&format!("{name} (line {line})"), 60));
+    json!({
+        "words": reading.text.split_whitespace().filter(|word| word.contains(char::is_alphanumeric)).count(),
+        "typed_figures": first(typed, LISTED),
+        "inputs_not_in_the_text": first(unprinted, 2 * LISTED),
+        "headings_without_a_claim": first(reading.bare_headings.iter().map(|line| format!("line {line}")), LISTED),
+        "checks_without_a_claim": first(reading.unclaimed.iter().map(ToString::to_string), LISTED),
+    })
 }
 
 fn handoff(call: &Call) -> Outcome {

@@ -23,6 +23,12 @@ fn row(check: &Check, changed: Option<&Check>) -> Value {
     let mut later = changed.map(results).unwrap_or_default();
     if later == today {
         later.clear();
+    } else if let Some(changed) = changed {
+        // A change can remove the whole effect of a scenario, which then has no result of its own.
+        let is_gone = |own: &&checks::Outcome| changed.outcomes.iter().all(|later| later.scenario != own.scenario);
+        for outcome in check.outcomes.iter().filter(is_gone).take(LISTED) {
+            later.push(format!("{} is the same as @peak", tag(outcome)));
+        }
     }
     compact(json!({
         "id": check.at.name().to_string(),
@@ -41,10 +47,13 @@ fn row(check: &Check, changed: Option<&Check>) -> Value {
 /// "@zone fails, 117% without one zone: 117 threads of 100 threads".
 fn results(check: &Check) -> Vec<String> {
     let line = |result: &checks::Outcome| {
-        let name = result.scenario.rsplit('.').next().unwrap_or_default();
-        format!("@{name} {}, {}", if result.is_exceeded() { "fails" } else { "holds" }, result.line())
+        format!("{} {}, {}", tag(result), if result.is_exceeded() { "fails" } else { "holds" }, result.line())
     };
     first(check.outcomes.iter().map(line), LISTED)
+}
+
+fn tag(result: &checks::Outcome) -> String {
+    format!("@{}", result.scenario.rsplit('.').next().unwrap_or_default())
 }
 
 pub(super) fn write_checks(brief: &str) -> Value {

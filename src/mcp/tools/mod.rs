@@ -203,7 +203,10 @@ impl Call {
 
     /// The same for a long text.
     fn page_of_text(&self, text: &str) -> Result<(String, Vec<Value>), Failure> {
-        let (items, following) = self.page(&parts(text), |part| (*part).into())?;
+        let (items, mut following) = self.page(&parts(text), |part| (*part).into())?;
+        for call in &mut following {
+            call["why"] = "read on".into();
+        }
         Ok((items.iter().filter_map(Value::as_str).collect(), following))
     }
 }

@@ -57,6 +57,9 @@ python_tests! {
         pages_are_short_and_hold_every_finding,
         an_incident_leads_to_a_cause_and_its_record,
         the_plugin_and_the_manual_match_the_tools;
+    prose:
+        the_example_of_the_skill_gives_a_text_that_stays_true,
+        the_wrong_figures_of_an_rfc_are_reported;
     bad_input:
         wrong_calls_are_error_results_and_the_server_goes_on,
         nothing_outside_the_folder_is_read_or_written,

@@ -123,3 +123,80 @@ fn decision_records_and_review_packages_have_figures_in_the_place_of_braces() {
     assert_has(&texts, "They have 50 threads each");
     assert_has(&texts, "Review of At 1.728 million");
 }
+
+#[test]
+fn a_typed_figure_is_reported_unless_its_formula_rounds_to_it() {
+    let folder = folder(PAYMENTS);
+    for (formula, typed, is_wrong) in [
+        ("busy", "117 threads", false),
+        ("busy", "~120", false),
+        ("busy", "110 threads", true),
+        ("busy", "100", true),
+        ("payments.rate", "3,600 payments per minute", false),
+        ("payments.rate", "3,600/h", true),
+        ("threads.use", "59%", false),
+        ("authorise", "1500 ms", false),
+        ("authorise", "1.6 s", true),
+    ] {
+        let text = format!("Intro.\n\nIt is <!-- dsbench: = {formula} -->{typed}<!-- /dsbench --> today.\n");
+        folder.write("rfc.md", &text);
+        let out = folder.run(&["export", FILE, "--into", "rfc.md", "--check"]).out;
+        assert_eq!(out.contains("rfc.md:3: the text says"), is_wrong, "{typed}: {out}");
+        assert_eq!(folder.read("rfc.md"), text);
+        let report: Value =
+            serde_json::from_str(&folder.run(&["export", FILE, "--into", "rfc.md", "--json"]).ok()).unwrap();
+        assert_eq!(report["files"][0]["wrong_figures"].is_array(), is_wrong, "{report}");
+        assert_eq!(folder.run(&["export", FILE, "--into", "rfc.md", "--check"]).code, 0);
+    }
+}
+
+#[test]
+fn a_line_that_begins_with_a_figure_or_a_claim_stays_markdown() {
+    let folder = folder(PAYMENTS);
+    let draft =
+        "We have\n{= pool} *each*.\n\n- {= busy} *wait*\n\n1. {holds mail}It *fits*.\n\n> {= authorise} *pass*\n";
+    folder.write("rfc.md", draft);
+    let ran = folder.run(&["export", FILE, "--into", "rfc.md"]);
+    assert_eq!((ran.code, ran.err.as_str()), (0, ""));
+    let text = folder.read("rfc.md");
+    let is_emphasis = |event: &_| matches!(event, pulldown_cmark::Event::Start(pulldown_cmark::Tag::Emphasis));
+    assert_eq!(pulldown_cmark::Parser::new(&text).filter(is_emphasis).count(), 4, "{text}");
+    folder.run(&["export", FILE, "--into", "rfc.md", "--check"]).ok();
+}
+
+#[test]
+fn a_figure_can_be_a_time_of_day_or_a_bare_number() {
+    let folder = folder(PAYMENTS);
+    for (line, result) in [
+        ("2 h + 20 min as time of day", "= 02:20"),
+        ("23 h + 59.6 min as time of day", "= 00:00 the next day"),
+        ("1 h - 90 min as time of day", "= 23:30 the day before"),
+        ("busy as no unit", "= 117"),
+        ("90 min x 1 as h, no unit", "= 1.5"),
+        ("$0.1/h x 4 as no unit", "= $0.40"),
+    ] {
+        let out = folder.run(&["calc", line]).ok();
+        assert!(out.trim_end().ends_with(result), "{line}: {out}");
+    }
+    folder.run(&["calc", "busy as time of day"]).wrong();
+}
+
+#[test]
+fn a_typed_figure_keeps_its_unit_when_it_follows_the_brief() {
+    for (formula, typed, grown) in [
+        ("payments.rate / 100/s", "60%", "90%"),
+        ("payments.rate x 1 kB", "5.18 GB/day", "7.78 GB/day"),
+        ("payments.rate x 1 day", "5.18 million payments", "7.78 million payments"),
+        ("payments.rate x $0.001", "$216/h", "$324/h"),
+    ] {
+        let folder = folder(PAYMENTS);
+        folder.write("rfc.md", &format!("It is <!-- dsbench: = {formula} -->{typed}<!-- /dsbench -->.\n"));
+        let exported = || {
+            assert_eq!(folder.run(&["export", FILE, "--into", "rfc.md"]).code, 0);
+            visible(&folder.read("rfc.md")).replace('\\', "")
+        };
+        assert_eq!(exported(), format!("It is {typed}.\n"));
+        folder.write(FILE, &PAYMENTS.replace("1,728,000", "2,592,000"));
+        assert_eq!(exported(), format!("It is {grown}.\n"));
+    }
+}

@@ -93,7 +93,12 @@ impl Line {
     fn refused(&self, mut mistake: Mistake, has_brief: bool) -> Failure {
         let calculators = CALCULATORS.iter().map(|calculator| calculator.name).collect_vec();
         let is_one_word = matches!(&self.query.subject, Subject::Figure(formula) if formula.as_name().is_some_and(|name| !name.contains('.')));
-        if is_one_word && let Some(near) = did_you_mean(&self.text, calculators) {
+        // A name of the brief that is nearly the same is the better guess.
+        let has_near_name = mistake.help.as_ref().is_some_and(|help| help.starts_with("did you mean"));
+        if is_one_word
+            && !has_near_name
+            && let Some(near) = did_you_mean(&self.text, calculators)
+        {
             return Failure::new(format_args!("unknown calculator \"{}\"", self.text)).hint(near);
         }
         let follows_slash = self.text.get(..mistake.offset).is_some_and(|before| before.ends_with('/'));

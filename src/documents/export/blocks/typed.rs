@@ -23,6 +23,25 @@ impl Figure {
         Some(Self { text, quantity })
     }
 
+    /// The argument of its marker with the unit of this figure, so that the sentence keeps its words. `None` if the marker has
+    /// a format of its own, or if the formula has another kind of unit.
+    pub fn with_its_unit(&self, w: &System<'_>, argument: &str) -> Option<String> {
+        let (currency, number) = self.text.split_at(self.text.find(|c: char| c.is_ascii_digit())?);
+        let unit = number.trim_start_matches(|c: char| c.is_ascii_digit() || c == ',' || c == '.').trim();
+        // In "518 million pings", the first word belongs to the number.
+        let without_factor = unit.split_once(' ').map_or("", |(_, rest)| rest);
+        if query(w, argument).ok()?.unit_offset < argument.len() {
+            return None;
+        }
+        for unit in [unit, without_factor].into_iter().filter(|unit| !unit.is_empty()) {
+            let with_unit = format!("{argument} as {currency}{unit}");
+            if query(w, &with_unit).is_ok() {
+                return Some(with_unit);
+            }
+        }
+        None
+    }
+
     /// The words for a formula whose result does not round to this figure.
     pub fn contradiction(&self, w: &System<'_>, argument: &str) -> Option<String> {
         let result = answers(w, &query(w, argument).ok()?).ok()?.into_iter().next()?;

@@ -70,7 +70,13 @@ pub(super) fn update(text: &str, contents: &Contents<'_>) -> Result<Update, Vec<
     let all = pairs(text, &mut problems);
     for (open, close) in &all {
         let place = Place::new(text, open, close);
-        let new = match contents.of(open.argument, place.form) {
+        let between = &text[open.bytes.end..close.bytes.start];
+        let old = place.content(between);
+        let is_new = close.argument.is_empty() && place.form == Form::Inline;
+        let figure = if is_new && open.is_figure() { typed::Figure::read(&old) } else { None };
+        let with_unit = figure.as_ref().and_then(|own| own.with_its_unit(contents.page.system(), open.argument));
+        let argument = with_unit.as_deref().unwrap_or(open.argument);
+        let new = match contents.of(argument, place.form) {
             Ok(new) if open.is_mdx() => without_expressions(&new),
             Ok(new) => new,
             Err(why) => {
@@ -81,18 +87,14 @@ pub(super) fn update(text: &str, contents: &Contents<'_>) -> Result<Update, Vec<
         if place.is_leading && place.form == Form::Inline && !open.is_mdx() {
             out.leading.push(open.line);
         }
-        let between = &text[open.bytes.end..close.bytes.start];
-        let old = place.content(between);
         let (old_sum, new_sum) = (checksum(&old), checksum(&new));
-        out.text += &text[copied..open.bytes.end];
+        out.text += &text[copied..open.bytes.start];
+        out.text += &text[open.bytes.clone()].replacen(open.argument, argument, 1);
         if old_sum == new_sum {
             out.text += between;
         } else {
             out.text += &place.written(&new);
-            let is_new = close.argument.is_empty() && place.form == Form::Inline;
-            let figure = if is_new && open.is_figure() { typed::Figure::read(&old) } else { None };
-            if let Some(text) = figure.as_ref().and_then(|own| own.contradiction(contents.page.system(), open.argument))
-            {
+            if let Some(text) = figure.as_ref().and_then(|own| own.contradiction(contents.page.system(), argument)) {
                 out.wrong_figures.push(MarkerProblem { line: open.line, text });
             }
             let is_placeholder = figure.is_some() || is_new && is_placeholder(&old);

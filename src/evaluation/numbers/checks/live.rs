@@ -92,13 +92,32 @@ fn figure(setting: &Setting<'_>, formula: &Formula, query: &Query, units: &Units
             return Err(doubt.unwrap_or(Doubt::Invalid(String::new())));
         }
     };
-    let unit = query.unit.clone().unwrap_or_else(|| units.of_formula(formula, &quantity));
-    let show = |value: &Quantity| match query.digits {
+    let mut unit = query.format.unit.clone().unwrap_or_else(|| units.of_formula(formula, &quantity));
+    if query.format.hides_unit {
+        unit = unit.hidden();
+    }
+    let show = |value: &Quantity| match query.format.digits {
         Some(digits) => unit.show_exactly(value, digits),
         None => unit.show(value),
     };
     let arithmetic = calculation.arithmetic(formula, &show, &|name| units.of_name(name));
-    Ok(Answer { shown: show(&quantity), quantity, arithmetic })
+    let shown =
+        if query.format.is_time_of_day && !quantity.is_never() { time_of_day(quantity.size) } else { show(&quantity) };
+    Ok(Answer { shown, quantity, arithmetic })
+}
+
+/// "02:20" for the seconds since a midnight, with the days if it falls on another one.
+fn time_of_day(seconds: f64) -> String {
+    const DAY: i64 = 24 * 60;
+    let minutes = (seconds / 60.0).round() as i64;
+    let clock = format!("{:02}:{:02}", minutes.rem_euclid(DAY) / 60, minutes.rem_euclid(60));
+    match minutes.div_euclid(DAY) {
+        0 => clock,
+        1 => format!("{clock} the next day"),
+        -1 => format!("{clock} the day before"),
+        days @ 2.. => format!("{clock}, {days} days later"),
+        days => format!("{clock}, {} days earlier", days.unsigned_abs()),
+    }
 }
 
 /// That of a check which the formula names, so that text and table agree; else the one that strains its parts most.
@@ -134,11 +153,11 @@ fn sides(setting: &Setting<'_>, test: &Test, query: &Query, units: &Units<'_>) -
         (Some(sides), doubt) if is_exceeded || doubt.is_none() => sides,
         (_, doubt) => return Err(doubt.unwrap_or(Doubt::Invalid(String::new()))),
     };
-    let both = match &query.unit {
+    let both = match &query.format.unit {
         Some(unit) => [unit.clone(), unit.clone()],
         None => units.of_test(test, &sides),
     };
-    let digits = query.digits.unwrap_or_else(|| digits_apart(&both[0], &sides[0], &sides[1]));
+    let digits = query.format.digits.unwrap_or_else(|| digits_apart(&both[0], &sides[0], &sides[1]));
     let facts = Facts::new(setting, trial.world);
     let mut calculation = Calculation::new(&facts);
     let mut answers = Vec::new();

@@ -96,10 +96,12 @@ impl<'a> Validation<'a> {
             Subject::Claim { check, .. } if self.brief.check.contains_key(check) => return Ok(()),
             Subject::Claim { check, span, .. } => {
                 let mistake = Mistake::new(span.start, format!("`{}`", clip(check)), "the name of a check");
-                return Err(Mistake { help: did_you_mean(check, self.brief.check.keys().map(Id::text)), ..mistake });
+                let near = did_you_mean(check, self.brief.check.keys().map(Id::text));
+                let how = "add it as a `[check]`; on the card Limits, `edit` turns a built-in limit into one";
+                return Err(mistake.help(near.unwrap_or_else(|| how.to_owned())));
             }
         };
-        match (result, &query.unit) {
+        match (result, &query.format.unit) {
             (Ok(quantity), Some(unit)) => quantity.fit(&unit.one(), query.unit_offset),
             (Err(Failure::Mistake { name: None, mistake }), _) => Err((*mistake).clone()),
             // A mistake behind a name is reported at its own line.

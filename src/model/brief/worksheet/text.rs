@@ -33,10 +33,19 @@ pub(crate) struct Query {
     pub subject: Subject,
     /// The words behind `@`, in lower case, each with its bytes.
     pub tags: Vec<(String, Range<usize>)>,
-    pub unit: Option<Unit>,
-    pub digits: Option<i32>,
+    pub format: Format,
     /// The byte at which `as` begins.
     pub unit_offset: usize,
+}
+
+/// The words behind `as`.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Format {
+    pub unit: Option<Unit>,
+    pub digits: Option<i32>,
+    pub hides_unit: bool,
+    /// Whether a time counts from midnight, and is printed as on a clock.
+    pub is_time_of_day: bool,
 }
 
 #[derive(Debug, Clone)]
@@ -138,9 +147,9 @@ impl Query {
             tags.push((text[span.clone()].to_lowercase(), span));
         }
         rest.replace_range(unit_offset..unit_end, &" ".repeat(unit_end - unit_offset));
-        let (unit, digits) = match text[unit_offset..unit_end].get(2..) {
-            Some(clause) => unit_and_digits(clause).map_err(|mistake| mistake.behind(unit_offset))?,
-            None => (None, None),
+        let format = match text[unit_offset..unit_end].get(2..) {
+            Some(clause) => Format::parse(clause).map_err(|mistake| mistake.behind(unit_offset))?,
+            None => Format::default(),
         };
         let rest = rest.trim_end();
         for (word, span) in &tags {
@@ -160,7 +169,7 @@ impl Query {
         } else {
             Subject::Figure(Formula::parse(rest)?)
         };
-        Ok(Self { subject, tags, unit, digits, unit_offset })
+        Ok(Self { subject, tags, format, unit_offset })
     }
 
     /// Like [`Self::parse`], for a place in a text, which has no room for both sides of a test.
@@ -208,20 +217,27 @@ fn word_as(text: &str) -> Option<usize> {
     lower.match_indices("as").map(|(at, _)| at).find(is_word)
 }
 
-/// Reads `tokens/min`, `2 digits` or `%, 2 digits`.
-fn unit_and_digits(clause: &str) -> Result<(Option<Unit>, Option<i32>), Mistake> {
-    let mut unit = None;
-    let mut digits = None;
-    for part in clause.split(',').map(str::trim) {
-        match part.strip_suffix("digits").or(part.strip_suffix("digit")).map(|count| count.trim().parse()) {
-            Some(Ok(count @ 1..=12)) => digits = Some(count),
-            Some(_) => {
-                return Err(Mistake::new(0, format!("`{}`", clip(part)), "1 to 12 digits, as in `as %, 2 digits`"));
+impl Format {
+    /// Reads `tokens/min`, `%, 2 digits`, `min, no unit` or `time of day`.
+    fn parse(clause: &str) -> Result<Self, Mistake> {
+        let mut format = Self::default();
+        for part in clause.split(',').map(str::trim) {
+            if part.eq_ignore_ascii_case("no unit") {
+                format.hides_unit = true;
+            } else if part.eq_ignore_ascii_case("time of day") {
+                format.is_time_of_day = true;
+                format.unit = Some(Unit::parse("min")?);
+            } else if let Some(count) = part.strip_suffix("digits").or(part.strip_suffix("digit")) {
+                let Ok(count @ 1..=12) = count.trim().parse() else {
+                    return Err(Mistake::new(0, format!("`{}`", clip(part)), "1 to 12 digits, as in `as %, 2 digits`"));
+                };
+                format.digits = Some(count);
+            } else {
+                format.unit = Some(Unit::parse(part)?);
             }
-            None => unit = Some(Unit::parse(part)?),
         }
+        Ok(format)
     }
-    Ok((unit, digits))
 }
 
 /// A pair of braces with a figure or a claim.
