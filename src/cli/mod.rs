@@ -102,7 +102,7 @@ pub fn run(args: impl IntoIterator<Item = OsString>) -> ExitCode {
         Err(e) => {
             // A misspelt command with arguments looks like a file with a command behind it.
             let first = args.get(1).filter(|a| e.use_stderr() && !a.to_string_lossy().starts_with('-'));
-            return match first.map(|a| commands::session::not_a_command(Path::new(a))) {
+            return match first.map(|a| commands::session::before_arguments(Path::new(a))) {
                 Some(Err(failure)) if e.kind() == clap::error::ErrorKind::ArgumentConflict => finish(Err(failure)),
                 _ if e.use_stderr() => {
                     let text = e.render().to_string();

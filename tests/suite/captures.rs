@@ -135,7 +135,7 @@ const WALK: &[(&str, &str, &str, f32)] = &[
     ("g", "Without zone", "Or a zone: the other two take its load", 3.0),
     ("q\t4", "try the fix", "", 0.0),
     ("", "Space play", "", 0.0),
-    (REWIND, "at 0s", "4 simulates a fault: orders is down for 10 seconds", 2.0),
+    (REWIND, "at 0s", "4 simulates a fault: orders hangs for 10 seconds", 2.0),
     ("...............", "at 15s", "Requests time out and are sent again", 2.0),
     ("..............................", "at 45s", "The fault is over, but the retries keep orders overloaded", 4.0),
     ("f", "✓ with", "", 0.0),

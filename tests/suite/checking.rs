@@ -97,7 +97,7 @@ fn a_verdict_without_findings_says_what_was_not_checked() {
     let out = Sandbox::new()
         .run_with(&["check", "-", "--design"], "schema = 1\n[dataset.notes]\nsystem_of_record = false\n")
         .ok();
-    let expected = "Design: no findings. No promise is stated. Not checked: overload, objectives and calls, because no request rate, objective or call is stated.";
+    let expected = "Design: no findings. No promise is stated. Not checked: overload, objectives and calls, because no peak rate, objective or call is stated.";
     assert!(flat(&out).contains(expected), "{out}");
 }
 
@@ -340,7 +340,7 @@ fn several_files_start_with_their_names_and_end_with_a_total() {
     let ran = w.run(&["check", "services"]);
     assert!(ran.out.starts_with("services/shop/again.brief.toml:\nerror RTY-02"), "{}", ran.out);
     assert!(ran.out.contains("\n\nservices/shop/demo.brief.toml:\nerror RTY-02"), "{}", ran.out);
-    assert!(ran.out.ends_with("\n\n3 files: 2 errors; 1 invalid file. 2 of 30 promises are broken.\n"), "{}", ran.out);
+    assert!(ran.out.ends_with("\n\n3 files: 2 errors; 1 invalid file. 2 of 32 promises are broken.\n"), "{}", ran.out);
     assert!(ran.err.ends_with("\n  3 | capacity = 5\n"), "{}", ran.err);
 }
 

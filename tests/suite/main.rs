@@ -24,6 +24,7 @@ mod cli;
 mod cli_brief;
 mod cli_support;
 mod comments;
+mod consistent;
 mod contributing;
 mod coverage;
 mod deadlines;

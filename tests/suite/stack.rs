@@ -471,3 +471,18 @@ fn every_record_is_compiled_in_and_listed_in_the_manual() {
         assert!(manual.contains(&format!("`{name}`")) && files.contains(&format!("\"{name}\"")), "{name}");
     }
 }
+
+#[test]
+fn a_client_that_is_only_guessed_gives_a_question_and_a_named_stack_a_risk() {
+    for provider in ["stripe", "openai", "anthropic"] {
+        for (caller, is_risk) in [("api", false), ("api:python", true)] {
+            let sandbox = sketched(&format!("{caller} -> {provider}"));
+            state(&sandbox, &[("workload.traffic.deadline", "30s")]);
+            sandbox.run(&["export", FILE]).ok();
+            let document = sandbox.read("docs/s.md");
+            assert_eq!(document.contains("\n1. **"), is_risk, "{document}");
+            assert_eq!(document.contains("Does `api` use "), !is_risk, "{document}");
+            sandbox.run(&["check", FILE, "--design"]).ok();
+        }
+    }
+}

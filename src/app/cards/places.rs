@@ -264,6 +264,9 @@ fn region_names(text: &str) -> Result<Vec<String>, Error> {
                 return Err(typed::not_understood(&word, "only the names; the row Traffic asks for their roles"));
             }
         }
+        if is_state_or_country(piece.trim(), &parted) {
+            return Err(typed::not_understood(piece.trim(), "one name for each region, without its state or country"));
+        }
         // `East US 2` is one name.
         let has_cloud_region = words.iter().any(|word| word.contains('-') && geography::region(word).is_some());
         if !has_cloud_region {
@@ -276,6 +279,14 @@ fn region_names(text: &str) -> Result<Vec<String>, Error> {
         parted.push(',');
     }
     typed::names(&parted)
+}
+
+/// The second half of "Ashburn, VA" or "Frankfurt, DE".
+fn is_state_or_country(name: &str, earlier: &str) -> bool {
+    let previous = earlier.trim_end_matches(',').rsplit(',').next().unwrap_or_default().trim();
+    let is_code = name.len() == 2 && name.bytes().all(|letter| letter.is_ascii_uppercase());
+    // "Europe, US" and "Europe, UK" are two regions.
+    is_code && !matches!(name, "EU" | "US" | "UK") && previous.contains(char::is_lowercase)
 }
 
 /// The region of `us-east-1a` or `europe-west4-b`.

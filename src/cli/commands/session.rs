@@ -69,3 +69,16 @@ pub fn not_a_command(path: &Path) -> Result<(), Failure> {
         _ => Ok(()),
     }
 }
+
+/// The same for a word that arguments follow, which only a command or an existing file can be.
+pub(crate) fn before_arguments(path: &Path) -> Result<(), Failure> {
+    not_a_command(path)?;
+    match path.to_str() {
+        Some(word)
+            if !word.contains(['.', '/', '\\']) && !path.exists() && Cli::command().find_subcommand(word).is_none() =>
+        {
+            Err(Failure::new(format_args!("unknown command \"{word}\"")).hint("`dsbench --help` lists the commands"))
+        }
+        _ => Ok(()),
+    }
+}

@@ -7,7 +7,7 @@ use crate::documents::export::{escape_code as code, escape_markdown as text};
 use crate::evaluation::assessment::Assessment;
 use crate::evaluation::numbers::checks::live::filled;
 use crate::evaluation::promises::Promises;
-use crate::evaluation::rules::{Finding, Listed};
+use crate::evaluation::rules::{Finding, Listed, decided_risk};
 use crate::model::brief::{Brief, Date, Decision as Word, ReviewNoteVerdict};
 use crate::model::system::System;
 
@@ -49,7 +49,7 @@ fn body(brief: &Brief, review: &Review<'_>, promises: &Promises, verdict: &str, 
     }
     decisions(review, &mut out);
     expiry_dates(review, &mut out);
-    open_findings(review, &mut out);
+    open_findings(brief, review, &mut out);
     checklist(review, &mut out);
     external_comments(brief, review, &mut out);
     out
@@ -133,7 +133,7 @@ fn expiry_dates(review: &Review<'_>, out: &mut String) {
 }
 
 /// The findings that are not waived, grouped by grade.
-fn open_findings(review: &Review<'_>, out: &mut String) {
+fn open_findings(brief: &Brief, review: &Review<'_>, out: &mut String) {
     out.push_str("\n## Open findings\n\n");
     let open: Vec<&Entry<'_>> = review.entries.iter().filter(|e| e.state != State::Waived).collect_vec();
     if open.is_empty() {
@@ -142,7 +142,7 @@ fn open_findings(review: &Review<'_>, out: &mut String) {
     for entries in open.chunk_by(|a, b| a.finding.grade() == b.finding.grade()) {
         let _ = writeln!(out, "{}\n", entries[0].finding.grade().heading());
         for e in entries {
-            open_finding(e.finding, e.state, out);
+            open_finding(brief, e.finding, e.state, out);
         }
         out.push('\n');
     }
@@ -153,7 +153,7 @@ fn open_findings(review: &Review<'_>, out: &mut String) {
     out.push('\n');
 }
 
-fn open_finding(f: &Finding, state: State, out: &mut String) {
+fn open_finding(brief: &Brief, f: &Finding, state: State, out: &mut String) {
     let _ = writeln!(
         out,
         "- **{}** {} ({}): {}",
@@ -162,7 +162,9 @@ fn open_finding(f: &Finding, state: State, out: &mut String) {
         state.word(),
         text(&f.with_condition())
     );
-    if let Some(fix) = f.fixes.first() {
+    if let Some(risk) = decided_risk(brief, f.rule, &f.at) {
+        let _ = writeln!(out, "    - the author has decided on it in the risk {}", code(&risk));
+    } else if let Some(fix) = f.fixes.first() {
         let _ = writeln!(out, "    - suggested fix: {}", text(&fix.says()));
     }
 }

@@ -130,7 +130,7 @@ pub(crate) fn assumptions(w: &System<'_>, rows: &[Row]) -> Assumptions {
     let rejects = |l: LimitView<'_>| {
         let s = l.stated().service().as_ref().and_then(|id| w.service(id)).filter(|s| !s.only_consumes());
         *l.stated().kind() == Some(ResourceLimitKind::Threads)
-            && l.stated().waits().is_none()
+            && l.queues().is_none()
             && s.is_some_and(|s| s.busy_time().is_some())
     };
     if has_load && w.limits().any(rejects) {

@@ -111,7 +111,12 @@ fn is_worth_asking(w: &System<'_>, finding: &Finding, risks: &[Risk]) -> bool {
     let is_in_risk = finding.rule.topic.is_simulated()
         && finding.at.iter().any(|at| risks.iter().any(|risk| risk.concerns(at, |own| own.rule.topic.is_simulated())));
     // The name of a client settles which failures it retries, but not whether a provider takes a repeat.
-    let is_of_product = finding.certainty() == Certainty::Product && finding.rule.id != "IDM-08";
+    let is_of_repeat = finding.rule.id == "IDM-08";
+    let is_of_product = finding.certainty() == Certainty::Product && !is_of_repeat;
+    // Its question is whether a repeat is harmless, which the author may have denied already.
+    if is_of_repeat && fields.iter().all(|at| at.field != "idempotency.mode") {
+        return false;
+    }
     // The table of calls names the timeouts that are missing.
     let is_in_table = finding.rule.topic == Topic::LongWait && fields.iter().all(|at| at.field == "timeout");
     let is_covered = covering_risk(w.written(), finding.rule, &finding.at).is_some();

@@ -41,7 +41,8 @@ pub(crate) fn readiness(brief: &Brief, entries: &[Entry<'_>], limits: &AllLimits
     }
 }
 
-/// Silence approves nothing: some limit has to hold, the peak load has to be calculated, and no goal may be broken.
+/// Silence approves nothing: some limit has to hold, the peak load has to be calculated, no goal may be broken, and most
+/// may not be open.
 fn is_sound(limits: &AllLimits, promises: &Promises) -> bool {
     let has_checks = limits.main.iter().any(|limit| limit.row.is_none());
     for promise in promises.all() {
@@ -49,6 +50,10 @@ fn is_sound(limits: &AllLimits, promises: &Promises) -> bool {
         if promise.state == State::Broken || is_unknown_load {
             return false;
         }
+    }
+    let open = promises.all().iter().filter(|promise| promise.state == State::Open).count();
+    if 2 * open > promises.all().len() {
+        return false;
     }
     limits.every().iter().any(|limit| limit.holds())
         && limits.main.iter().all(|limit| !limit.is_exceeded() && !limit.is_open)

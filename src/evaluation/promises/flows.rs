@@ -3,6 +3,7 @@
 use super::judge::{Evidence, Judge, Subject};
 use crate::evaluation::flows::{Conclusion, bounded};
 use crate::evaluation::rules::{PromiseKind, VIOLATED};
+use crate::model::system::FieldRef;
 use crate::text::{Authored, Detail, Phrase, phrase};
 
 pub(super) fn invariants(judge: &mut Judge<'_>) {
@@ -26,6 +27,12 @@ pub(super) fn invariants(judge: &mut Judge<'_>) {
             text: Phrase::of(Authored(&invariant.text)),
         };
         judge.add(subject, evidence, &|finding| finding.at.first() == Some(&at));
+    }
+    for (id, own) in judge.system.written().invariant.iter().filter(|(_, own)| own.conditions().next().is_none()) {
+        let text = Phrase::of(Authored(own.text.as_deref().unwrap_or(id).trim_end_matches('.')));
+        let at = FieldRef::entity("invariant", id);
+        let evidence = Evidence::NoMethod("it has no condition, such as always or once".into());
+        judge.add(Subject { kind: PromiseKind::Invariant, slug: "invariant", at, text }, evidence, &|_| false);
     }
 }
 

@@ -12,7 +12,7 @@ use crate::text::join;
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
 pub(crate) struct Unchecked {
     pub topic: &'static str,
-    /// The missing inputs: "request rate", or the names of fields.
+    /// The missing inputs: "peak rate", or the names of fields.
     pub needs: Vec<&'static str>,
     /// Whether other checks of the topic ran.
     pub partly: bool,
@@ -28,7 +28,7 @@ struct Basis {
 }
 
 const BASES: [Basis; 4] = [
-    Basis { topic: "overload", needs: "request rate", stated: |w| w.workloads().any(|x| x.rate_peak().stated()) },
+    Basis { topic: "overload", needs: "peak rate", stated: |w| w.workloads().any(|x| x.rate_peak().stated()) },
     Basis { topic: "objectives", needs: "objective", stated: |w| w.slos().next().is_some() },
     Basis { topic: "calls", needs: "call", stated: |w| w.calls().next().is_some() },
     Basis { topic: "replication", needs: "dataset", stated: |w| w.datasets().next().is_some() },
@@ -91,7 +91,7 @@ fn unknown_stack(w: &System<'_>) -> Option<Unchecked> {
 const FIELDS: usize = 2;
 
 impl Unchecked {
-    /// "Not checked: overload, because no request rate is stated."; empty if everything was checked.
+    /// "Not checked: overload, because no peak rate is stated."; empty if everything was checked.
     pub fn sentences(all: &[Self]) -> String {
         let (partly, whole): (Vec<_>, Vec<_>) = all.iter().filter(|u| u.text.is_none()).partition(|u| u.partly);
         let mut sentences = Vec::new();

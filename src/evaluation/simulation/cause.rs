@@ -297,7 +297,9 @@ impl Window<'_> {
             let name = design.stations[broker].name();
             return phrase!("The consumers of {name} send its backlog and its redeliveries at their own rate.");
         }
-        let times = match attempts / normal.max(1e-9) {
+        // Attempts include those that a rate limit rejects.
+        let sent: f64 = design.calls_to(station).map(|call| design.flow.sent[call] * design.scale).sum();
+        let times = match attempts / sent.max(normal).max(1e-9) {
             x if x < 1.15 => return "It has no spare capacity to work off its backlog.".into(),
             x if (x - 2.0).abs() < 0.1 => "twice".into(),
             x if (x - x.round()).abs() < 0.05 * x => phrase!("{} times", x.round()),

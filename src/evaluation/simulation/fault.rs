@@ -313,7 +313,7 @@ impl Fault {
         self.from_ms + self.length_ms
     }
 
-    /// The fault as a clause: "database is down for 10s".
+    /// The fault as a clause: "database hangs for 10s".
     pub fn title(&self) -> String {
         self.in_words().into_string()
     }
@@ -331,7 +331,7 @@ impl Fault {
             return phrase!("{} clients of {} reconnect {within}", amount(x), Named(call));
         }
         let what = match self.kind {
-            Kind::Capacity if x == 0.0 => phrase!("{on} is down"),
+            Kind::Capacity if x == 0.0 => phrase!("{on} hangs"),
             Kind::Capacity => phrase!("{on} has {} of its capacity", whole_percent(x)),
             Kind::Slow => phrase!("{on} is {} times slower", amount(x)),
             Kind::Refuses => phrase!("{on} refuses connections"),

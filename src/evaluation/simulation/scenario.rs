@@ -413,7 +413,7 @@ fn notes(s: &Scenario, design: &Design) -> Vec<String> {
     if let Some(provider) = s.culprit.stations().iter().find(is_unguarded) {
         let name = design.stations[*provider].name();
         notes.push(format!(
-            "The requests above the capacity of {name} wait there. If it rejects them, state its quota."
+            "The requests above the capacity of {name} wait there. If it rejects them, state its quota instead."
         ));
     }
     if s.scale > 1.0 {

@@ -37,13 +37,13 @@ impl Brief {
         self.risk.values().any(Risk::is_ranked)
     }
 
-    /// Whether the table of a risk only holds the place of a calculated one, and nothing refers to it.
+    /// Whether the table of a risk only holds the place of a calculated one, and so has no words once that is gone.
     pub(crate) fn only_ranks(&self, id: Id) -> bool {
         let Some(risk) = self.risk.get(&id) else { return false };
         let links = Risk { checks: risk.checks.clone(), findings: risk.findings.clone(), ..Risk::default() };
         risk.is_calculated()
             && *risk == links
-            && !self.has_decided(id)
+            && (risk.checks.is_none() || !self.has_decided(id))
             && self.goal.values().all(|goal| goal.risk.as_ref().is_none_or(|own| own.id != id))
     }
 

@@ -6,6 +6,7 @@ use foldhash::{HashMap, HashSet};
 
 use super::facts::{CallView, DatasetView, ServiceView};
 use crate::collect::{CollectVec, OptionalList};
+use crate::model::brief::catalogue::Ability;
 use crate::model::brief::catalogue::Kind as ProductKind;
 use crate::model::brief::{
     Brief, Call, DataClass, Dataset, Delivery, Id, IdempotencyMode, InvariantGuard, OperationKind, Or, QueueKind,
@@ -176,7 +177,12 @@ pub(crate) fn publishers(brief: &Brief) -> Vec<Publisher> {
             return None;
         }
         let written = |d: &Id| brief.dataset.get(d).is_some_and(is_record) && links.writes(*id, *d, is_awaited);
-        let store = service.datasets.elements().map(|d| d.id).find(written)?;
+        // An outbox needs a store with transactions, so one of those comes first.
+        let lacks_transactions = |d: &Id| {
+            let product = brief.dataset.get(d).and_then(|own| own.product);
+            product.and_then(|own| own.ability(Ability::Transactions)) == Some(false)
+        };
+        let store = service.datasets.elements().map(|d| d.id).filter(written).min_by_key(lacks_transactions)?;
         let found = Publisher { service: *id, store, queues };
         (!service.is_external() && !readers.contains(id) && !is_described(brief, &found)).then_some(found)
     };

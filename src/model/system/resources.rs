@@ -43,6 +43,15 @@ fn is_leaf(s: &ServiceView<'_>) -> bool {
 }
 
 impl<'a> LimitView<'a> {
+    /// Whether a request waits for a free thread: as stated, else as the server of its service does.
+    pub(crate) fn queues(&self) -> Option<bool> {
+        let field = self.at.field("waits");
+        match *self.stated().waits() {
+            None if self.system().presumed().iter().any(|own| own.at == field) => Some(true),
+            stated => stated,
+        }
+    }
+
     fn holder(&self) -> Option<ServiceView<'a>> {
         self.system().service(self.raw.service.as_ref()?)
     }

@@ -4,12 +4,14 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
+use super::merge::split;
 use super::merge::{Merge, Row, State};
 use super::resources::RemarkKind;
 use super::source::Source;
 use super::{Found, Imported};
 use crate::collect::CollectVec;
 use crate::model::brief::Confidence;
+use crate::model::brief::Edit;
 use crate::order::Order;
 
 /// A line of the report.
@@ -99,7 +101,7 @@ pub fn lines(found: &Found, merge: &Merge) -> Vec<Line> {
     });
     out.extend(measured);
     for row in &merge.rows {
-        if let Some((word, text)) = drift(found, row).or_else(|| line(row)) {
+        if let Some((word, text)) = drift(found, row).or_else(|| line(row, merge)) {
             out.push(Line { word, what: row.path.clone(), text });
         }
     }
@@ -138,7 +140,7 @@ fn drift(found: &Found, row: &Row) -> Option<(&'static str, String)> {
     ))
 }
 
-fn line(row: &Row) -> Option<(&'static str, String)> {
+fn line(row: &Row, merge: &Merge) -> Option<(&'static str, String)> {
     let value = row.value.as_ref().map_or_else(String::new, shown);
     let source = row.source.as_ref().map_or_else(String::new, ToString::to_string);
     match (row.state, &row.before) {
@@ -151,6 +153,9 @@ fn line(row: &Row) -> Option<(&'static str, String)> {
         (State::Updated, None) => Some(("updated", format!("{value} ({source})"))),
         (State::Differs, None) => {
             Some(("differs", format!("skipped in the brief, files {value} ({source}). To use it: --take {}", row.path)))
+        }
+        (State::Gone, _) if merge.edits.contains(&Edit::unset(split(&row.path).0)) => {
+            Some(("gone", format!("{source} no longer has it. Removed")))
         }
         (State::Gone, _) => Some(("gone", format!("{source} no longer has it. To remove it: --prune"))),
     }

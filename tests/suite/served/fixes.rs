@@ -37,7 +37,7 @@ fn a_fix_for_a_region_says_that_it_breaks_the_promise_on_zones() {
             workload.web = {{ entry_service = 'api', rate_peak = '100/s' }}
             failure.area = {{ mode = 'region_loss', stance = 'tolerate_degraded' }}
             service.api = {{ replicas = 4, placement = ['eu/*', 'us/*'] }}
-            dataset.db = {{ product = 'rds_multi_az', replication.placement = ['eu/a', 'eu/b'], rto = '1h' }}
+            dataset.db = {{ replication = {{ scheme = 'external_managed', n = 2, placement = ['eu/a', 'eu/b'] }}, rto = '1h' }}
             call.db = {{ from = 'api', to = 'db', timeout = '1s', attempts = 1 }}
             {more}"
         )

@@ -19,7 +19,7 @@ fn simulate(changes: &str, args: &str) -> Ran {
 fn a_design_that_stays_down_exits_with_1_and_gets_its_cause_and_fixes() {
     let text = simulate(SMALL, "--seeds 2").no();
     assert!(
-        text.starts_with("db is down for 10s at 14 requests/s: the system does not recover (0 of 2 runs)\n"),
+        text.starts_with("db hangs for 10s at 14 requests/s: the system does not recover (0 of 2 runs)\n"),
         "{text}"
     );
     for part in ["\n  succeeded  ", "/s of 20/s, db\n", "fault", "It recovers up to ", "- call.web-db.attempts = 1 "] {
@@ -34,11 +34,11 @@ fn a_sound_design_exits_with_0_and_the_worst_fault_leads() {
                 call.web-db.attempts = 1\ncall.web-log = { from = \"web\", to = \"log\", async = true }";
     let text = simulate(&format!("{SMALL}{more}"), "--seeds 2").ok();
     assert!(
-        text.starts_with("db is down for 10s at 14 requests/s:") && text.contains("the system recovers in about"),
+        text.starts_with("db hangs for 10s at 14 requests/s:") && text.contains("the system recovers in about"),
         "{text}"
     );
-    assert!(text.contains("1 other fault:\n  log is down for 10s  recovers at once\n"), "{text}");
-    assert!(text.replace('\n', " ").contains("Above that, it does not recover if db is down for 10s."), "{text}");
+    assert!(text.contains("1 other fault:\n  log hangs for 10s  recovers at once\n"), "{text}");
+    assert!(text.replace('\n', " ").contains("Above that, it does not recover if db hangs for 10s."), "{text}");
     let unwrapped = text.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(unwrapped.contains("call.web-log.cancel_propagation = false"), "{text}");
 }

@@ -29,7 +29,7 @@ fn the_mistake_of_the_demo_fails_and_its_fix_holds() {
 
     let risks = main_risks(DEMO);
     let first = risks.lines().find(|line| line.starts_with("**Risk 1 in a simulation")).unwrap();
-    let result = "does not recover after `payments` is down for ten seconds. With the fix, it recovers.";
+    let result = "does not recover after `payments` hangs for ten seconds. With the fix, it recovers.";
     assert!(first.ends_with(result), "{risks}");
     let last_bar = |design: &str| {
         let row = risks.lines().find(|line| line.starts_with(design)).unwrap();
@@ -42,7 +42,7 @@ fn the_mistake_of_the_demo_fails_and_its_fix_holds() {
 fn only_a_design_that_is_known_not_to_recover_has_that_risk() {
     let flawed = main_risks(&text_with(""));
     assert!(
-        flawed.contains("does not recover after `db` is down for ten seconds") && flawed.contains("calls to db"),
+        flawed.contains("does not recover after `db` hangs for ten seconds") && flawed.contains("calls to db"),
         "{flawed}"
     );
     let cached = "workload.pages = { rate_peak = \"400/s\", key_count = 5000 }\ncache.pages = { on = \"web-db\", hit_ratio = 0.95 }";

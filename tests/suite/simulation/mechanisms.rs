@@ -13,7 +13,7 @@ fn attempts(scenario: &Scenario) -> f64 {
 #[test]
 fn abandoned_work_and_one_retry_keep_the_system_down() {
     let scenario = run("", OUTAGE);
-    assert_eq!(scenario.headline, "db is down for 10s at 80 requests/s: the system does not recover (0 of 3 runs)");
+    assert_eq!(scenario.headline, "db hangs for 10s at 80 requests/s: the system does not recover (0 of 3 runs)");
     assert!(
         scenario.cause.ends_with("can do 100/s. Requests wait longer than the timeout of 1s, so each is sent twice."),
         "{}",

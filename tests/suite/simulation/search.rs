@@ -89,7 +89,7 @@ fn the_faults_of_a_brief_fit_its_parts_and_read_back() {
         assert_eq!(&Fault::parse(&w, &fault.to_string()).unwrap(), fault);
     }
     let titles: Vec<String> = all.iter().map(Fault::title).collect();
-    for title in ["payments is down for 10s", "zone home/c is lost for 1min", "payments is 5 times slower for 1min"] {
+    for title in ["payments hangs for 10s", "zone home/c is lost for 1min", "payments is 5 times slower for 1min"] {
         assert!(titles.iter().any(|known| known == title), "{title}: {titles:?}");
     }
     let kinds = |part| faults_for(&w, part).iter().map(|fault| fault.kind.word()).collect::<Vec<_>>().join(" ");

@@ -54,7 +54,7 @@ struct Site<'a> {
     earlier: &'a [&'a Item],
 }
 
-const KINDS: [fn(&Site<'_>) -> Option<Rewrite>; 18] = [
+const KINDS: [fn(&Site<'_>) -> Option<Rewrite>; 19] = [
     guards::in_place,
     guards::unchanged_values,
     guards::repeated_filter,
@@ -65,6 +65,7 @@ const KINDS: [fn(&Site<'_>) -> Option<Rewrite>; 18] = [
     structure::leader_read,
     structure::row_lock,
     structure::claim_lock,
+    structure::lock_inside_with,
     structure::lock_beside_foreign_key,
     clock::in_step,
     clock::in_default,

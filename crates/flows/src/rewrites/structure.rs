@@ -133,3 +133,18 @@ pub(super) fn claim_lock(site: &Site<'_>) -> Option<Rewrite> {
     let words = "pick the rows with `for update skip locked`".to_owned();
     Some(site.rewrite(Cost::RowLock, words, vec![insertion(count.end(), " for update skip locked")]))
 }
+
+/// A locking clause behind a `with` query locks none of its rows.
+pub(super) fn lock_inside_with(site: &Site<'_>) -> Option<Rewrite> {
+    let text = &site.item.request().filter(|request| request.verb() == "with")?.text;
+    let (queries, _) = text.around("select")?;
+    let (statement, lock) = text.around("for")?;
+    if !queries.text.trim_end().ends_with(')') {
+        return None;
+    }
+    let bracket = queries.at.offset + queries.text.trim_end().len() - 1;
+    let outside = statement.at.offset + statement.text.trim_end().len()..text.end();
+    let clause = format!(" for {}", lock.text.trim().trim_end_matches(';'));
+    let words = "move the locking clause into the `with` query".to_owned();
+    Some(site.rewrite(Cost::RowLock, words, vec![insertion(bracket, clause), (outside, String::new())]))
+}

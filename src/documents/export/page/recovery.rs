@@ -32,7 +32,7 @@ fn story(p: &Page<'_>, fault: &Fault) -> String {
     let name = fault.part().0;
     match fault.kind {
         Kind::Cold => format!("the cache {} is emptied", code(name)),
-        Kind::Capacity if fault.length_ms == 10_000.0 => format!("{} is down for ten seconds", code(name)),
+        Kind::Capacity if fault.length_ms == 10_000.0 => format!("{} hangs for ten seconds", code(name)),
         _ => p.text(fault.in_words()),
     }
 }

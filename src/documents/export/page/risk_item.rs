@@ -98,7 +98,14 @@ fn figure(p: &Page<'_>, entry: &Entry<'_>, check: &Check, text: &str) -> String 
 fn decision(p: &Page<'_>, entry: &Entry<'_>) -> String {
     let mut parts = Vec::new();
     if entry.is_settled() {
-        parts.push("*Settled:* it stays within its limit in every calculated scenario.".to_owned());
+        // The author may have a case in mind that the brief lacks.
+        let has_scenarios = entry.checks.iter().any(|check| check.outcomes.len() > 1);
+        let scope = if has_scenarios {
+            "in every calculated scenario"
+        } else {
+            "at the stated values. No failure or scenario of the brief changes them"
+        };
+        parts.push(format!("*Settled:* it stays within its limit {scope}."));
     }
     parts.push(changes(p, entry));
     if entry.needs_decision()

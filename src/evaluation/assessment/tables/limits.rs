@@ -94,7 +94,7 @@ impl Variant {
         Some(phrase!("{}, {are} new: {}", self.opening(), Phrase::listed(new, 3)))
     }
 
-    /// "with the changes, the design has no error".
+    /// "with the changes, the rules find no error".
     pub fn sentence(&self) -> Phrase {
         let opening = self.opening();
         if let Some(problem) = &self.problem {
@@ -105,7 +105,7 @@ impl Variant {
             0 => Phrase::new(),
             n => phrase!("; {} new: {}", agree(n, "this is", "these are"), Phrase::listed(&self.new_problems, 3)),
         };
-        phrase!("{opening}, the design has {errors}{new}")
+        phrase!("{opening}, the rules find {errors}{new}")
     }
 }
 

@@ -30,6 +30,10 @@ pub(crate) fn all_times(w: &System<'_>) -> Vec<(String, Phrase)> {
     let mut all = Vec::new();
     for budget in budgets(w) {
         let Some(x) = w.workload(budget.workload.name()).filter(is_timed) else { continue };
+        // If most requests fail, they have no usual time.
+        if w.calls().any(|call| call.made_for(x.id) && mostly_times_out(&call)) {
+            continue;
+        }
         let Some(waterfall) = Waterfall::new(&x) else { continue };
         let from = waterfall.region.map_or_else(Phrase::new, |region| phrase!(" from {region}"));
         let mut text = phrase!("a request of {}{from} takes {}", x.id, total(budget, &waterfall));
@@ -54,6 +58,11 @@ pub(crate) fn all_times(w: &System<'_>) -> Vec<(String, Phrase)> {
         all.push((format!("time/{}", x.at), text));
     }
     all
+}
+
+fn mostly_times_out(call: &CallView<'_>) -> bool {
+    let (Some(timeout), Some(median)) = (call.stated_timeout_ms(), call.latency().p50) else { return false };
+    call.is_awaited() && !call.is_optional() && timeout < median
 }
 
 /// Whether a workload has a latency goal, a deadline, or a call with a time of its own.

@@ -4,7 +4,7 @@ use super::error_budget;
 use crate::evaluation::assessment::failures::{Kind, Row};
 use crate::evaluation::assessment::ranking::Entry;
 use crate::evaluation::assessment::risks::is_unsafe_repeat;
-use crate::evaluation::numbers::checks::{Check, RateKind, with_changes};
+use crate::evaluation::numbers::checks::{Check, RateKind, before_later_changes, with_changes};
 use crate::evaluation::numbers::failover::leader_search_ms;
 use crate::evaluation::numbers::outcome::{Event, Lost, Outcome, Writes, can_take_longer, is_promoted_by_hand};
 use crate::evaluation::numbers::prelude::*;
@@ -108,12 +108,12 @@ fn of_risk(w: &System<'_>, entry: &Entry<'_>) -> Option<Test> {
     let check = entry.checks.first().copied();
     let stated = entry.own.and_then(|(_, own)| own.passes_if.as_deref()).map(|text| Phrase::of(Authored(text)));
     if let Some(action) = entry.own.and_then(|(_, own)| own.test.as_deref()) {
-        let of_check = check.map(|check| phrase!("{}: {}", Authored(&check.text), pass_mark(w, check)));
+        let of_check = check.map(|check| phrase!("{}: {}", Authored(&check.text), pass_mark(w, entry, check)));
         let passes_if = stated.or(of_check).unwrap_or_default();
         let action = Phrase::of(Authored(action));
         return Some(Test { action, passes_if, alert: Phrase::new(), risks: Vec::new(), is_stated: true, mode: None });
     }
-    let of_checks = || entry.checks.iter().find_map(|check| of_check(w, check));
+    let of_checks = || entry.checks.iter().find_map(|check| of_check(w, entry, check));
     let suggested = of_checks().or_else(|| of_finding(w, entry.calculated?.lead()));
     let Some(passes_if) = stated else {
         return if entry.is_accepted() || entry.is_settled() { None } else { suggested };
@@ -123,7 +123,7 @@ fn of_risk(w: &System<'_>, entry: &Entry<'_>) -> Option<Test> {
 }
 
 /// `None` for arithmetic that no run can show: on settings alone, or on the mean of a long time.
-fn of_check(w: &System<'_>, check: &Check) -> Option<Test> {
+fn of_check(w: &System<'_>, entry: &Entry<'_>, check: &Check) -> Option<Test> {
     let rate = check.worst.as_ref()?.rate;
     let outcome = check.decisive()?;
     if rate == Some(RateKind::Mean) || rate.is_none() && outcome.is_at_peak() {
@@ -135,13 +135,14 @@ fn of_check(w: &System<'_>, check: &Check) -> Option<Test> {
         phrase!("stage the case \"{}\"", outcome.words)
     };
     let action = phrase!("{case}, and measure \"{}\"", Authored(&check.text));
-    Some(Test { mode: None, ..test(FailureMode::Overload, action, pass_mark(w, check), "") })
+    Some(Test { mode: None, ..test(FailureMode::Overload, action, pass_mark(w, entry, check), "") })
 }
 
-/// The limit of a check once the changes are made, beside the need that is calculated for then.
-fn pass_mark(w: &System<'_>, check: &Check) -> Phrase {
+/// The limit of a check once the changes of its risk are made, beside the need that is calculated for then.
+fn pass_mark(w: &System<'_>, entry: &Entry<'_>, check: &Check) -> Phrase {
     let Some(before) = check.decisive() else { return Phrase::new() };
-    let changed = with_changes(w).and_then(|sheet| sheet.check(check.at.name()));
+    let earlier = before_later_changes(w, &entry.changes);
+    let changed = earlier.as_ref().or(with_changes(w)).and_then(|sheet| sheet.check(check.at.name()));
     // A scenario that no longer differs from the peak has no result of its own.
     let after =
         changed.and_then(|own| own.outcomes.iter().find(|o| o.scenario == before.scenario).or(own.outcomes.first()));
@@ -393,8 +394,9 @@ fn of_backlog(w: &System<'_>, store: FieldRef) -> Option<Test> {
     };
     // No backlog builds up if the senders need the store too.
     let mut rows = sizing(w).rows.iter().filter(|row| row.at == q.at && !w.workloads().any(is_needed));
-    let (ms, drain) =
-        rows.find_map(|row| if let Subject::Outage(ms) = row.subject { Some((ms, row.drains_in)) } else { None })?;
+    let (ms, row) = rows.find_map(|row| if let Subject::Outage(ms) = row.subject { Some((ms, row)) } else { None })?;
+    // A best case is no pass mark.
+    let drain = if row.drains_at_best { None } else { row.drains_in };
     let passes = drain.map_or_else(
         || phrase!("the backlog drains"),
         |ms| phrase!("the backlog drains in {} at the usual load", crate::text::number::roughly(ms)),

@@ -54,6 +54,34 @@ pub(crate) fn with_changes<'a>(w: &'a System<'_>) -> Option<&'a Worksheet> {
     changed.as_ref()
 }
 
+/// The worksheet in the phase by which some changes are all made; `None` unless a later phase sets further values.
+pub(crate) fn before_later_changes(w: &System<'_>, changes: &[Id]) -> Option<Worksheet> {
+    let brief = w.written();
+    // A change without a phase comes last.
+    let place_of = |change: &crate::model::brief::Change| match change
+        .phase
+        .as_ref()
+        .and_then(|name| brief.phase.get_full(&name.id))
+    {
+        Some((place, _, phase)) => (phase.order.unwrap_or(u64::MAX), place),
+        None => (u64::MAX, usize::MAX),
+    };
+    let last = changes.iter().filter_map(|id| brief.change.get(id)).map(place_of).max()?;
+    let mut sets = Vec::new();
+    let mut has_later = false;
+    for change in brief.change.values() {
+        match &change.set {
+            Some(set) if place_of(change) <= last => sets.push(set),
+            Some(_) => has_later = true,
+            None => {}
+        }
+    }
+    if !has_later {
+        return None;
+    }
+    Some(Worksheet::new(&System::new(&brief.with_sets(&sets).ok()?), w))
+}
+
 /// The highest use of a limit as it is stated, and with all changes.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Effect {

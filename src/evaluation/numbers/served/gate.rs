@@ -110,7 +110,7 @@ impl Gate {
             _ if measured.is_none() && l.daily_quota().is_some() => return None,
             _ if measured.is_some() => Unit::Measured(measured.map(amount)?),
             (_, Or::B(_)) => Unit::PerSecond,
-            (K::Threads, _) if *l.stated().waits() == Some(true) => Unit::Pool,
+            (K::Threads, _) if l.queues() == Some(true) => Unit::Pool,
             (K::Pool, _) if l.is_of_calls() => Unit::Pool,
             // The pool of a service with several callees belongs to an unknown one of them.
             (K::Pool, _) if l.system().calls_from(l.stated().service().as_ref()?).next().is_some() => return None,

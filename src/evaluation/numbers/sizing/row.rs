@@ -158,6 +158,8 @@ pub(crate) struct Row {
     pub mean: Option<f64>,
     /// For a backlog, the time in which it is worked off, ms.
     pub drains_in: Option<f64>,
+    /// Whether that time follows from a limit behind the consumers, whose own rate is not known.
+    pub drains_at_best: bool,
     /// The known steps of a recovery, in their order.
     pub steps: Vec<Step>,
     pub trace: Provenance,
@@ -201,6 +203,7 @@ impl Row {
             needed_rate: None,
             burst_ms: None,
             drains_in: None,
+            drains_at_best: false,
             mean: None,
             steps: Vec::new(),
             trace: Provenance::new(),

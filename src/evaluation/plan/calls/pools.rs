@@ -23,20 +23,34 @@ fn wanted(c: &CallView<'_>, tail: f64) -> Result<f64, FieldRef> {
 /// By the place of a call in the file; the error is the field that a pool waits for.
 pub(super) fn pools(w: &System<'_>, times: &Allotment) -> Vec<Result<f64, FieldRef>> {
     let mut all = w.calls().zip(&times.calls).map(|(c, own)| wanted(&c, own.tail)).collect_vec();
-    let t = &mut Provenance::new();
     for limit in w.limits().filter(|limit| *limit.stated().kind() == Some(ResourceLimitKind::Connections)) {
-        let (Some(Or::A(most)), Some(copies)) = (*limit.stated().limit(), limit.copies(t)) else { continue };
-        let mut user = |c: &CallView<'_>| {
-            let (place, caller) = (w.stated().call().get_index_of(c.id)?, c.caller().filter(|_| c.is_awaited())?);
-            let instances = caller.max_replicas().value.or(*c.stated().clients())?;
-            Some((place, all[place].ok()? * (instances + caller.surge(instances, t).unwrap_or(0)) as f64))
-        };
-        let users = limit.calls().iter().filter_map(&mut user).collect_vec();
-        // A fifth stays free for operators and migrations.
-        let part = (0.8 * most as f64 * copies.least / users.iter().map(|(_, open)| open).sum::<f64>()).min(1.0);
-        for (place, _) in users {
-            all[place] = all[place].map(|size| (size * part).floor().max(1.0));
+        if let (Some(Or::A(most)), Some(copies)) = (*limit.stated().limit(), limit.copies(&mut Provenance::new())) {
+            shrink(&mut all, &limit.calls(), most as f64 * copies.least);
+        }
+    }
+    for d in w.datasets() {
+        if let Some(most) = *d.stated().max_connections() {
+            shrink(&mut all, &w.calls_to(d.id).collect_vec(), most as f64);
         }
     }
     all
+}
+
+/// Makes the pools of some calls fit into the connections that they share.
+fn shrink(all: &mut [Result<f64, FieldRef>], calls: &[CallView<'_>], connections: f64) {
+    let mut places = Vec::new();
+    let mut open = 0.0;
+    for c in calls.iter().filter(|c| c.is_awaited()) {
+        let (Some(place), Some(caller)) = (c.system().stated().call().get_index_of(c.id), c.caller()) else { continue };
+        let (Ok(size), Some(instances)) = (all[place], caller.max_replicas().value.or(*c.stated().clients())) else {
+            continue;
+        };
+        open += size * (instances + caller.surge(instances, &mut Provenance::new()).unwrap_or(0)) as f64;
+        places.push(place);
+    }
+    // A fifth stays free for operators and migrations.
+    let part = (0.8 * connections / open).min(1.0);
+    for place in places {
+        all[place] = all[place].map(|size| (size * part).floor().max(1.0));
+    }
 }

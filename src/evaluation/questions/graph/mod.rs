@@ -259,7 +259,11 @@ impl Graph {
             (Kind::Cache, _) if self.edges.iter().any(|e| e.from == from && e.to != to) => {
                 return Err(Error::malformed(&caller.name, "a cache has one store behind it; name a second cache"));
             }
-            (Kind::Queue, Kind::Dataset | Kind::Queue | Kind::Cache) => {
+            (Kind::Queue, Kind::Queue) => {
+                let help = "a queue cannot feed a queue; name only the one that is read, as in `api -> sqs -> worker`";
+                return Err(Error::malformed(&caller.name, help));
+            }
+            (Kind::Queue, Kind::Dataset | Kind::Cache) => {
                 return Err(Error::malformed(&caller.name, CONSUMER));
             }
             _ => {}

@@ -2,7 +2,7 @@
 
 use super::allotment::needed_ms;
 use super::fit::{in_place_of_default, suggested};
-use super::{down, timeout_ms, waits};
+use super::{down, timeout_ms, turn_of, waits};
 use crate::evaluation::numbers::latency::calls::healthy_ms;
 use crate::evaluation::rules::overload::visibility_for;
 use crate::evaluation::rules::prelude::*;
@@ -24,19 +24,29 @@ fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
     if !waits(c) && !sends || c.stated().timeout().is_none() || c.stated().deadline().is_some() {
         return;
     }
-    let Some(timeout) = timeout_ms(c).filter(|ms| *ms > limit.get()) else { return };
+    let timeout = match timeout_ms(c) {
+        Some(ms) if ms > limit.get() => ms,
+        // DDL-03 reports the other calls without a timeout.
+        None if !waits(c) => f64::INFINITY,
+        _ => return,
+    };
     let (w, mut t) = (c.system(), out.trace());
     t.take(c.timeout());
     t.take(caller.time_limit());
     out.report(rule, &[&c.at], t, |finding| {
+        let wait = if timeout.is_finite() {
+            format!("waits up to {}", exact_span(timeout))
+        } else {
+            "has no timeout".to_owned()
+        };
         let text = phrase!(
-            "{} waits up to {}, but {} is stopped after {limit}, so it cannot handle the failure",
+            "{} {wait}, but {} is stopped after {limit}, so it cannot handle the failure",
             c.at.named(),
-            exact_span(timeout),
             caller.id
         );
         let mut finding = finding.says(text).fields(["timeout"]).because(caller.at.field("time_limit"));
-        if let Some((words, edits)) = in_place_of_default(w, c, SHARE * limit.get()) {
+        let room = turn_of(c, SHARE * limit.get());
+        if let Some((words, edits)) = in_place_of_default(w, c, room) {
             return finding.fix(0, words, edits);
         }
         let one_attempt = (c.attempts_made() > 1).then(|| set(&c.at, "attempts", 1));
@@ -45,7 +55,7 @@ fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
             let edits = std::iter::once(set(&c.at, "timeout", timeout.to_string())).chain(one_attempt.clone());
             (format!("{words} {timeout}"), edits.collect_vec())
         };
-        let Some(shorter) = down(SHARE * limit.get()).filter(|shorter| shorter.get() > needed_ms(w, c)) else {
+        let Some(shorter) = down(room).filter(|shorter| shorter.get() > needed_ms(w, c)) else {
             let enough = exact_span(suggested(w, c).0.get().max(needed_ms(w, c)).min(timeout));
             let longer = exact_span((enough.get() / SHARE / 1000.0).ceil() * 1000.0);
             let (words, mut edits) = ending_after(enough);

@@ -340,7 +340,9 @@ impl Allotment {
                 twice((tail + PAUSE_MS).clamp(USUAL * tail, PATIENT * tail).max(outlasting(LOST_SEGMENT_MS))),
             ),
         };
-        let least = least.max(tail.ceil());
+        // The caller answers without an optional call, so an objective may cut off its slower half.
+        let is_cut = freedom.fits_objectives && c.is_optional();
+        let least = least.max(if is_cut { c.latency().p50.map_or(1.0, |p50| p50 + trip) } else { tail }.ceil());
         own.need = Need { least, fair: fair.max(least), wish: wish.max(least) };
     }
 

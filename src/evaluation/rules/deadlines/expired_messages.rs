@@ -44,8 +44,12 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         let found = waiting(w, &q, &by_queue);
         for c in &found {
             let mut t = out.trace();
-            let above = left_for(w, c, &mut t).map(|(ms, _)| ms);
+            let mut above = left_for(w, c, &mut t).map(|(ms, _)| ms);
             let own = if c.stated().timeout().is_some() { timeout_ms(c) } else { None };
+            // A default further up does not shorten a stated timeout.
+            if own.is_some() && !t.is_proven() {
+                above = None;
+            }
             if own.is_some_and(|own| above.is_none_or(|ms| own < ms)) {
                 t = out.trace();
                 t.take(c.timeout());

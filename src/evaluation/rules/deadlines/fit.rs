@@ -113,7 +113,10 @@ fn shorter(w: &System<'_>, c: &CallView<'_>, own: f64) -> Vec<(Phrase, Vec<Edit>
     };
     // Without a reserve, a tenth is left for the caller itself.
     let room = if reserve(c) > 0.0 { left } else { 0.9 * left };
-    let room = super::allotment::allotted(w, c).map_or(room, |share| room.min(share.total()));
+    let room = match super::allotment::allotted(w, c) {
+        Some(share) => room.min(share.total()),
+        None => super::turn_of(c, room),
+    };
     let suits = |each: &Span| each.get() < own && may_shorten(w, c, own, each.get());
     let (mut out, attempts) = (Vec::new(), wait.attempts);
     out.extend(in_place_of_default(w, c, room));

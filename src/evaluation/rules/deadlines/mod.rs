@@ -62,6 +62,22 @@ fn meet(above: &CallView<'_>, c: &CallView<'_>) -> bool {
     c.stated().workloads().as_ref().is_none_or(|mine| mine.iter().any(|x| above.made_for(&x.id)))
 }
 
+/// The part of a time that one call gets, where its caller makes several in turn. All of it if that part is too short.
+fn turn_of(c: &CallView<'_>, room: f64) -> f64 {
+    let Some(caller) = c.caller() else { return room };
+    if c.stated_in_turn() != Some(true) {
+        return room;
+    }
+    let mut turns = 0.0;
+    for other in c.system().calls_from(caller.id) {
+        if waits(&other) && other.stated_in_turn() == Some(true) && meet(&other, c) {
+            turns += 1.0;
+        }
+    }
+    let turn = room / f64::max(turns, 1.0);
+    if turn > allotment::needed_ms(c.system(), c) { turn } else { room }
+}
+
 /// The timeout of one attempt, ms: stated or default; None for "none".
 fn timeout_ms(c: &CallView<'_>) -> Option<f64> {
     match c.timeout().value {

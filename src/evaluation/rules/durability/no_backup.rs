@@ -1,6 +1,7 @@
 //! DUR-03: the system of record has no backup.
 
 use crate::evaluation::rules::prelude::*;
+use crate::model::brief::catalogue::Kind;
 
 rule!(
     "DUR-03" "no-backup" Error Justified Data, "the system of record has no backup", topic Backup, scan IN_FILES,
@@ -44,11 +45,20 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     // MET-02 asks for a backup that is not stated.
     out.report_at(if kind.absent() { Severity::Info } else { Severity::Error }, rule, &[&d.at], t, |finding| {
         let missing = if kind.absent() { "no backup is stated" } else { "there is no backup" };
-        let edits = vec![set(&d.at, "backup.kind", "pitr"), set(&d.at, "backup.interval", "5min")];
+        let rpo = d.stated().rpo().as_ref().and_then(Or::value).filter(|rpo| rpo.get() > 0.0);
+        let (action, kind, interval) = match d.stated().product().map(|product| product.kind()) {
+            // These keep no log from which a point in time could be restored.
+            Some(Kind::Analytics | Kind::Search | Kind::InMemory) => {
+                let interval = rpo.map_or_else(|| "1h".to_owned(), ToString::to_string);
+                ("take regular snapshots, and keep them in another store", "snapshot", interval)
+            }
+            _ => ("archive the log and take base backups", "pitr", "5min".to_owned()),
+        };
+        let edits = vec![set(&d.at, "backup.kind", kind), set(&d.at, "backup.interval", interval)];
         finding
             .about(format!("{missing}; accidentally deleted or corrupted data would be lost"))
             .fields(["backup.kind", "system_of_record"])
-            .fix(1, "archive the log and take base backups", edits)
+            .fix(1, action, edits)
             .at_price("test a restore every quarter")
             .set(
                 1,

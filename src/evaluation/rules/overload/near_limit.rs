@@ -4,6 +4,7 @@ use super::{PLANNED, counted, error_if, more_instances};
 use crate::evaluation::numbers::served::{Limit, World};
 use crate::evaluation::numbers::sizing::{Row, Subject, Weight, sizing};
 use crate::evaluation::rules::allotment;
+use crate::evaluation::rules::fix::MOST_GROWTH;
 use crate::evaluation::rules::prelude::*;
 use crate::model::brief::catalogue::stack::Aspect;
 use crate::model::system::gates::{Copies, Gate};
@@ -32,6 +33,8 @@ struct Shortage {
     condition: Phrase,
     /// A change that needs no higher limit.
     repair: Option<(Phrase, Vec<Edit>)>,
+    /// Whether a queue holds the excess.
+    only_delays: bool,
     trace: Provenance,
 }
 
@@ -53,7 +56,7 @@ impl Resource<'_> {
         let mut trace = self.trace.clone();
         trace.extend(inputs);
         let condition = phrase!("the peak use is above {}", self.show(self.limit));
-        Shortage { severity, need, text, condition, repair: None, trace }
+        Shortage { severity, need, text, condition, repair: None, only_delays: false, trace }
     }
 
     /// The limit of all instances that an amount exceeds; an open point where their number or the scope decides.
@@ -209,6 +212,7 @@ impl Resource<'_> {
             _ => phrase!("more than {} arrive at the peak", per_s(limit / seconds / room)),
         };
         found.repair = exceeded.and_then(|limit| self.shared_limiter(limit));
+        found.only_delays = only_delays;
         Some(found)
     }
 
@@ -347,6 +351,9 @@ fn check(rule: &'static Rule, l: &LimitView<'_>, out: &mut Out<'_>) {
         }
         if let Some(instances) = finding.waits_for().into_iter().find(|at| at.field == "replicas") {
             return finding.advise(phrase!("state {instances}"));
+        }
+        if worst.only_delays && worst.repair.is_none() && worst.need * HEADROOM / limit > MOST_GROWTH {
+            return finding.advise("state how long a message may wait, as an objective on `queue_age`");
         }
         match worst.repair {
             Some((words, edits)) if alone => finding = finding.fix(1, words, edits),

@@ -148,6 +148,10 @@ fn with_placement_fix(
     kind: &str,
     places: &[Vec<String>],
 ) -> Finding {
+    // The standby of a hosted database stays in its region.
+    if kind == "region" && d.replication().idle_standbys() > 0 {
+        return finding.advise("keep a replica in another region, and promote it after the loss");
+    }
     let most = quorums.tolerance();
     let count = usize::try_from(quorums.count).unwrap_or(usize::MAX);
     let Some(to) = spread(places, count, most) else {

@@ -4,6 +4,7 @@ use foldhash::HashSet;
 
 use super::outbox;
 use crate::evaluation::rules::prelude::*;
+use crate::model::brief::catalogue::Ability;
 
 rule!(
     "TXN-02" "dual-write" Error Never Data, "one change is written to two stores without an outbox", topic TornChange, breaks [Atomicity],
@@ -66,14 +67,20 @@ fn check(rule: &'static Rule, x: &TransactionView<'_>, out: &mut Out<'_>) {
                 .advise(phrase!("store the intent before the call, and reconcile open intents with {provider}"));
         }
         if let [store, broker] = pair[..]
-            && w.dataset(store).is_some()
+            && let Some(d) = w.dataset(store)
             && w.queue(broker).is_some()
         {
             let [store, broker] = [store, broker].map(Named);
             let text = phrase!("{} writes to {store} and sends to {broker} separately", x.id);
-            return finding
+            let finding = finding
                 .says(phrase!("{text}; after a crash in between, only one of the two has happened"))
-                .fields(["protocol", "participants"])
+                .fields(["protocol", "participants"]);
+            if d.ability(Ability::Transactions) == Some(false) {
+                return finding.advise(phrase!(
+                    "{store} has no transactions: send from its change events, or keep an outbox in a store that has them"
+                ));
+            }
+            return finding
                 .fix(
                     2,
                     phrase!("store the message in {store} in the same transaction, and relay it (outbox)"),

@@ -58,7 +58,7 @@ pub(super) fn resource_gate(l: &LimitView<'_>) -> Option<Gate> {
 /// The threads of each instance, if requests wait for them. Those of a fleet are divided evenly.
 pub(super) fn awaited_threads(l: &LimitView<'_>) -> Option<u32> {
     let own = l.stated();
-    let (Some(ResourceLimitKind::Threads), Some(true), Some(Or::A(count))) = (*own.kind(), *own.waits(), *own.limit())
+    let (Some(ResourceLimitKind::Threads), Some(true), Some(Or::A(count))) = (*own.kind(), l.queues(), *own.limit())
     else {
         return None;
     };

@@ -43,7 +43,8 @@ impl System<'_> {
     /// `None` for a brief without flows, invariants and tables.
     pub(crate) fn flow_design(&self) -> Option<Design> {
         let brief = self.written();
-        if brief.flow.is_empty() && brief.invariant.is_empty() && brief.dataset.values().all(|d| d.tables.is_none()) {
+        let invariants = self.searched_invariants().map(|(id, own)| invariant(*id, own)).collect_vec();
+        if brief.flow.is_empty() && invariants.is_empty() && brief.dataset.values().all(|d| d.tables.is_none()) {
             return None;
         }
         let is_used = |at: FieldRef| self.uses().iter().any(|step| step.part == at || step.calls.contains(&at));
@@ -58,7 +59,7 @@ impl System<'_> {
             .take(NAMED_STORES)
             .map(|d| design::Store { name: d.id.to_string(), ..design::Store::default() });
         let stores: Vec<design::Store> = searched.iter().map(DatasetView::for_flows).chain(others).collect_vec();
-        let comparison = brief.flow.keys().next().filter(|_| brief.invariant.is_empty());
+        let comparison = brief.flow.keys().next().filter(|_| invariants.is_empty());
         let comparison = comparison.map(|id| design::Invariant {
             name: id.to_string(),
             claim: design::Claim::Sequential,
@@ -73,7 +74,7 @@ impl System<'_> {
             calls: self.calls().filter(|call| is_used(call.at)).filter_map(|call| call.for_flows()).collect_vec(),
             locks: self.locks().map(|lock| lock.for_flows(&stores)).collect_vec(),
             flows: brief.flow.iter().map(|(id, flow)| self.flow_for_search(*id, flow)).collect_vec(),
-            invariants: brief.invariant.iter().map(|(id, own)| invariant(*id, own)).chain(comparison).collect_vec(),
+            invariants: invariants.into_iter().chain(comparison).collect_vec(),
             max_delay: bounded(self.clock().raw.max_msg_delay.as_ref()).map(ms),
             max_pause: bounded(self.clock().raw.max_pause.as_ref()).map(ms),
             stores,
@@ -110,9 +111,14 @@ impl System<'_> {
         FieldRef::entity(kind, &Id::from(name.as_str())).field(field)
     }
 
-    /// The sentence of each invariant, or else its name.
+    /// An invariant that is only a sentence gives the search nothing to test.
+    fn searched_invariants(&self) -> impl Iterator<Item = (&Id, &FlowInvariant)> {
+        self.written().invariant.iter().filter(|(_, own)| own.conditions().next().is_some())
+    }
+
+    /// The sentence of each invariant that is searched, or else its name.
     pub(crate) fn invariant_texts(&self) -> impl Iterator<Item = (FieldRef, String)> {
-        self.written().invariant.iter().map(|(id, own)| {
+        self.searched_invariants().map(|(id, own)| {
             let words: Vec<&str> =
                 own.text.as_deref().unwrap_or(id).trim_end_matches('.').split_whitespace().collect_vec();
             (FieldRef::entity("invariant", id), words.join(" "))

@@ -330,6 +330,7 @@ impl<'a> Flow<'a> {
             field: has.map_or(row.field, |(_, at)| at),
             because: phrase!("while {down} is down, {sum}"),
             failure: stated.map(|(_, at, _)| at),
+            drains_at_best: self.done.is_some() && self.consumed.is_none(),
             drains_in: Some(self.done.unwrap_or(self.peak))
                 .filter(|per_s| exceeds(*per_s, self.mean) && self.busiest.is_none())
                 .map(|per_s| 1000.0 * need / (per_s - self.mean)),
