@@ -125,7 +125,7 @@ fn check_the_record_and_the_library_list_the_same_promises() {
     let checked: serde_json::Value = serde_json::from_str(&folder.run(&["check", "--json"]).no()).unwrap();
     let want: Vec<&str> =
         checked["promises"].as_array().unwrap().iter().map(|one| one["text"].as_str().unwrap()).collect();
-    assert_eq!(want.len(), 15);
+    assert_eq!(want.len(), 16);
     let brief = dsbench::api::read(dsbench::templates::DEMO).unwrap();
     assert!(dsbench::api::promises(&brief, None).iter().map(|promise| &promise.text).eq(&want));
     let record = dsbench::api::export(&brief, "demo").unwrap().remove(1).text;

@@ -12,9 +12,7 @@ fn with_formulas(dice: &mut Dice) -> String {
     for (place, line) in dsbench::templates::DEMO.lines().enumerate() {
         let (key, value) = line.split('#').next().unwrap().split_once(" = ").unwrap_or_default();
         let is_number = ["timeout", "attempts", "replicas", "capacity", "rate_peak"].contains(&key);
-        if key == "schema" {
-            text += "schema = 7\n";
-        } else if is_number && dice.one_in(2) {
+        if is_number && dice.one_in(2) {
             values += &format!("v{place} = {value}\n");
             text += &format!("{key} = \"= v{place} x 2 / 2\"\n");
         } else {
@@ -29,7 +27,8 @@ fn with_formulas(dice: &mut Dice) -> String {
     for call in links::ids(&demo, "call") {
         terms.push(format!("call.{call}.attempts"));
     }
-    format!("{text}\n[values]\n{values}spare = 1\nall = \"{}\"\n[check.sum]\ntest = \"all <= 1M\"\n", terms.join(" + "))
+    let values = format!("[values]\n{values}spare = 1\nall = \"{}\"\n", terms.join(" + "));
+    text.replace("[values]\n", &values) + "[check.sum]\ntest = \"all <= 1M\"\n"
 }
 
 fn formulas(text: &str) -> Vec<&str> {
