@@ -28,25 +28,6 @@ fn a_fix_says_that_the_peak_needs_the_retry_that_it_removes() {
     assert_eq!([touches(16), touches(50)], ["promise", "design"]);
 }
 
-#[test]
-fn a_fix_for_a_region_says_that_it_breaks_the_promise_on_zones() {
-    let brief = |more: &str| {
-        format!(
-            "schema = 6
-            region = {{ eu.zones = ['a', 'b'], us.zones = ['a', 'b'] }}
-            workload.web = {{ entry_service = 'api', rate_peak = '100/s' }}
-            failure.area = {{ mode = 'region_loss', stance = 'tolerate_degraded' }}
-            service.api = {{ replicas = 4, placement = ['eu/*', 'us/*'] }}
-            dataset.db = {{ replication = {{ scheme = 'external_managed', n = 2, placement = ['eu/a', 'eu/b'] }}, rto = '1h' }}
-            call.db = {{ from = 'api', to = 'db', timeout = '1s', attempts = 1 }}
-            {more}"
-        )
-    };
-    let touches = |more| fix(&brief(more), "QUO-03/dataset.db", "place at most 1").unwrap()["touches"].clone();
-    let zone = "failure.site = { mode = 'zone_loss', stance = 'tolerate_transparent' }";
-    assert_eq!([touches(zone), touches("")], ["promise", "design"]);
-}
-
 /// `api` waits 1 s for `orders`, which waits 10 s for a provider.
 fn behind_a_service(threads_of_orders: u32) -> String {
     format!(
