@@ -10,6 +10,7 @@ use crate::documents::export::blocks::{ChangedBlock, Reading};
 use crate::documents::review::handoff::{About, CLIENTS};
 use crate::mcp::result::{RESULT_BYTES, verdict};
 use crate::text::clip::clip;
+use crate::text::some_of;
 
 const OTHER_FOLDER: &str = "give another folder as out, or ask the user to move the file";
 
@@ -104,11 +105,11 @@ fn export(call: &Call) -> Outcome {
         notes.extend(reported.notes);
     }
     let facts = assessment::of_own(loaded.brief, Some(call.today));
-    let false_claims = first(planned.iter().flat_map(|file| file.false_claims.clone()), LISTED);
+    let false_claims = with_all_places(planned.iter().flat_map(|file| file.false_claims.clone()).collect_vec());
     let report = json!({
         "files": files,
         "false_claims": false_claims,
-        "wrong_figures": first(wrong_figures, LISTED),
+        "wrong_figures": with_all_places(wrong_figures),
         "changed_blocks": first(blocks, LISTED),
         "notes": notes,
         "verdict": verdict(&facts),
@@ -122,6 +123,16 @@ fn export(call: &Call) -> Outcome {
         }
     }
     done(merged(report, json!({ "text": text, "next": following })))
+}
+
+/// The first messages in full, and the places of the others, because each of them needs an edit.
+fn with_all_places(mut messages: Vec<String>) -> Vec<String> {
+    let others = messages.split_off(messages.len().min(LISTED));
+    if !others.is_empty() {
+        let places = others.iter().map(|message| message.split_once(": ").map_or("", |(place, _)| place));
+        messages.push(format!("also {}", some_of(places, 4 * LISTED)));
+    }
+    messages
 }
 
 /// `None` for a figure that is calculated for the first time.

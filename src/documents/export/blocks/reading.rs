@@ -13,7 +13,7 @@ use crate::model::brief::{Brief, Id};
 use crate::text::markdown::{is_within, parser};
 
 /// Words behind which a number refers to a part of the text.
-const NUMBERED: [&str; 7] = ["risk", "fix", "change", "step", "phase", "stage", "section"];
+const NUMBERED: [&str; 9] = ["risk", "fix", "change", "step", "phase", "stage", "section", "day", "week"];
 
 #[derive(Debug)]
 pub(crate) struct Reading {
@@ -76,7 +76,13 @@ fn unprinted(text: &str, brief: &Brief) -> IndexMap<String, usize> {
             figures.push((marker.line, formula));
         }
     }
-    let mut printed = figures.iter().filter_map(|(_, formula)| formula.as_name()).collect_vec();
+    let mut printed = Vec::new();
+    for (_, formula) in &figures {
+        // `price x 1 TB` prints the price too.
+        if let [only] = formula.names() {
+            printed.push(&*only.key);
+        }
+    }
     let aliased = printed.iter().filter_map(|name| definition(brief, name)?.as_name()).collect_vec();
     printed.extend(aliased);
     let mut all = IndexMap::new();
