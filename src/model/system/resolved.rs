@@ -343,8 +343,12 @@ fn is_only_of_services(at: &FieldRef) -> bool {
         "queue" => brief::Queue::defaults(),
         _ => return false,
     };
+    // Most fields that are read are those of the replication.
+    if at.field.starts_with("replication.") {
+        return false;
+    }
     let name = at.field.split('.').next().unwrap_or_default();
-    own.index_of(name).is_none() && brief::Service::defaults().index_of(name).is_some()
+    brief::Service::defaults().index_of(name).is_some() && own.index_of(name).is_none()
 }
 
 /// Names the entity of a finding key: `dataset.orders`.

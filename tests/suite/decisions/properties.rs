@@ -15,7 +15,7 @@ use crate::support::sweep::rounds;
 #[test]
 fn all_that_the_author_states_appears() {
     let base = &RECEIPTS[..RECEIPTS.find("[risk.threads]").unwrap()];
-    for seed in 0..rounds(200, 25) {
+    for seed in 0..rounds(200, 10) {
         let (mut dice, mut brief, mut words) = (Dice::new(seed.into()), base.to_owned(), Vec::new());
         let mut table = |dice: &mut Dice, head: String, fields: &[&str], links: &[String]| {
             let _ = writeln!(brief, "[{head}]");
@@ -104,7 +104,7 @@ fn kept(report: &Value) -> BTreeSet<String> {
 #[test]
 fn a_dismissal_keeps_no_goal_and_leaves_no_reference() {
     let briefs = briefs();
-    for seed in 0..rounds(150, 30) {
+    for seed in 0..rounds(150, 8) {
         let mut dice = Dice::new(seed.into());
         let folder = folder(&briefs[dice.below(briefs.len())]);
         let before = kept(&checked(&folder));

@@ -77,20 +77,23 @@ impl Trial {
     }
 }
 
-/// Holds a law on `count` briefs, and on a quarter of them in a quick run. A law that tests nothing fails.
+/// Holds a law on `count` briefs. A quick run ends after two that have a statement for it. A law that tests nothing fails.
 #[track_caller]
 fn holds(count: u32, law: fn(&Answer, &mut Trial)) {
     let first = std::env::var("FIRST_SEED").map_or(0, |seed| seed.parse().unwrap());
-    let mut tested = 0;
+    let mut briefs = 0;
     let mut violations = Vec::new();
-    for seed in first..first + rounds(count, count / 4) {
+    for seed in first..first + count {
+        if briefs == rounds(count, 2) {
+            break;
+        }
         let (answer, mut trial) = (Answer::of(Design::new(seed)), Trial::default());
         law(&answer, &mut trial);
-        tested += trial.tested;
+        briefs += u32::from(trial.tested > 0);
         if !trial.violations.is_empty() {
             violations.push(format!("seed {seed}: {}\n{}", trial.violations.join("\n"), answer.design.text()));
         }
     }
     assert!(violations.is_empty(), "{}", violations.join("\n"));
-    assert!(tested > 0, "no brief has a statement for this law");
+    assert!(briefs > 0, "no brief has a statement for this law");
 }

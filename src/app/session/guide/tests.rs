@@ -71,7 +71,7 @@ fn movements(before: &[Row], answered: &Row, after: &[Row]) -> Vec<String> {
 fn no_row_in_sight_moves_or_leaves_and_new_ones_appear_below_the_cursor() {
     let mut wrong = BTreeSet::new();
     let mut taken = 0;
-    for seed in 0..rounds(18, 2) as usize {
+    for seed in 0..rounds(18, 1) as usize {
         let mut dice = Dice(seed as u64);
         let mut session = begun(SYSTEMS[seed % SYSTEMS.len()]);
         for _ in 0..session.cards.deck.len() - 1 {
@@ -96,5 +96,5 @@ fn no_row_in_sight_moves_or_leaves_and_new_ones_appear_below_the_cursor() {
             session.update(Msg::Do(Action::PageDown));
         }
     }
-    assert!(wrong.is_empty() && taken > rounds(900, 80) as usize, "{taken}: {wrong:#?}");
+    assert!(wrong.is_empty() && taken > rounds(900, 30) as usize, "{taken}: {wrong:#?}");
 }
