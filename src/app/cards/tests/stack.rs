@@ -59,7 +59,7 @@ fn a_confirmed_default_is_the_same_as_its_value_typed_by_hand() {
 #[test]
 fn a_conditional_risk_is_proven_in_the_same_words_once_its_defaults_are_confirmed() {
     let mut proven = 0;
-    for seed in 0..rounds(60, 2) {
+    for seed in 0..rounds(60, 6) {
         let brief = seeded(seed.into());
         let before = findings(&brief);
         assert!(before.iter().all(|own| own.grade() != Grade::Error), "seed {seed}");

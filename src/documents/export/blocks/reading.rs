@@ -163,7 +163,7 @@ fn numbers_in(prose: &str) -> Vec<String> {
         }
         match words.get(place + 1) {
             Some(next) if word.ends_with(|c: char| c.is_ascii_digit()) => {
-                all.push(format!("{} {}", bare(word), bare(next)))
+                all.push(format!("{} {}", bare(word), bare(next)));
             }
             _ => all.push(bare(word)),
         }

@@ -103,7 +103,7 @@ fn figure(setting: &Setting<'_>, formula: &Formula, query: &Query, units: &Units
     let arithmetic = calculation.arithmetic(formula, &show, &|name| units.of_name(name));
     let shown =
         if query.format.is_time_of_day && !quantity.is_never() { time_of_day(quantity.size) } else { show(&quantity) };
-    Ok(Answer { shown, quantity, arithmetic })
+    Ok(Answer { quantity, shown, arithmetic })
 }
 
 /// "02:20" for the seconds since a midnight, with the days if it falls on another one.

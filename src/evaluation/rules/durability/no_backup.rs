@@ -1,6 +1,7 @@
 //! DUR-03: the system of record has no backup.
 
 use crate::evaluation::rules::prelude::*;
+use crate::model::brief::StoreProduct;
 use crate::model::brief::catalogue::Kind;
 
 rule!(
@@ -46,7 +47,7 @@ fn check(rule: &'static Rule, d: &DatasetView<'_>, out: &mut Out<'_>) {
     out.report_at(if kind.absent() { Severity::Info } else { Severity::Error }, rule, &[&d.at], t, |finding| {
         let missing = if kind.absent() { "no backup is stated" } else { "there is no backup" };
         let rpo = d.stated().rpo().as_ref().and_then(Or::value).filter(|rpo| rpo.get() > 0.0);
-        let (action, kind, interval) = match d.stated().product().map(|product| product.kind()) {
+        let (action, kind, interval) = match d.stated().product().map(StoreProduct::kind) {
             // These keep no log from which a point in time could be restored.
             Some(Kind::Analytics | Kind::Search | Kind::InMemory) => {
                 let interval = rpo.map_or_else(|| "1h".to_owned(), ToString::to_string);
