@@ -25,7 +25,7 @@ async def wrong_calls_are_error_results_and_the_server_goes_on():
             ("check", {"brief": "broken.brief.toml"}, "broken.brief.toml:3:1"),
             ("check", {"brief": "binary.brief.toml"}, "UTF-8"),
             ("check", {"brief": BRIEF, "offset": 2**63}, "first page"),
-            ("check", {"brief": BRIEF, "scope": "all"}, "one of design, advice, review"),
+            ("check", {"brief": BRIEF, "scope": "all"}, "one of design, limits, advice, review"),
             ("derive", {"brief": BRIEF, "what_if": {"call.gateway-orders.retries": 1}}, " attempts,"),
             ("new", {"brief": "notes.txt"}, ".brief.toml"),
             ("set", {"brief": BRIEF, "values": {"brief.title": "A"}}, "source is missing"),
