@@ -3,6 +3,7 @@
 pub(super) mod calls;
 pub(super) mod coordination;
 mod defaults;
+mod dependent_settings;
 mod dismissals;
 pub(super) mod goals;
 mod limits;

@@ -1,5 +1,6 @@
 //! The rows of a store's replicas. Its product declares most of them, in the words of its manual.
 
+use super::dependent_settings;
 use super::prelude::*;
 use crate::evaluation::numbers::outcome::{Event, Lost, Outcome, Writes, cases};
 use crate::model::brief::catalogue::{Ability, Setting, SettingValue};
@@ -35,20 +36,24 @@ pub(super) fn rows(d: &DatasetView<'_>, queue: Option<Id>) -> Vec<Row> {
     rows.into_iter().map(|row| row.drawn(View::Replicas)).collect_vec()
 }
 
-fn applies(setting: &Setting, d: &DatasetView<'_>, copies: usize, queue: Option<Id>) -> bool {
-    let (w, id) = (d.system(), *d.id);
+/// Whether the other settings of a dataset have the values for which its product declares this one.
+pub(super) fn meets_conditions(setting: &Setting, w: &System<'_>, id: Id) -> bool {
     let holds = |(field, values): (&String, &Vec<String>)| {
         w.used()
             .get(&path_of(id, id, field))
             .is_some_and(|own| values.contains(&crate::model::brief::entry::shown(&own)))
     };
+    setting.when.iter().all(holds) && !setting.unless.iter().any(holds)
+}
+
+fn applies(setting: &Setting, d: &DatasetView<'_>, copies: usize, queue: Option<Id>) -> bool {
+    let (w, id) = (d.system(), *d.id);
     let is_for_part =
         |field: &str| if queue.is_some() { field != "replication.read_path" } else { !field.starts_with("queue.") };
     let is_stated = setting.fields().next().is_some_and(|field| w.written().has(&path_of(id, id, field)));
     (copies >= setting.replicas || is_stated)
         && w.written().region.len() >= setting.regions
-        && setting.when.iter().all(holds)
-        && !setting.unless.iter().any(holds)
+        && meets_conditions(setting, w, id)
         && setting.fields().all(is_for_part)
 }
 
@@ -98,7 +103,9 @@ fn setting(d: &DatasetView<'_>, setting: &'static Setting, queue: Id) -> Row {
     row.default = default.or_else(|| setting.default.clone()).unwrap_or_default();
     row.owns.extend(setting.counts_instances().then(|| format!("dataset.{id}.replication.placement")));
     let before = places::replicas(b, id);
+    let dependent = dependent_settings::chosen(d, queue);
     row.ranked(if setting.more { Rank::More } else { Rank::Key }).decisive().then(move |draft, label| {
+        dependent_settings::keep(draft, id, queue, &dependent)?;
         if setting.options.iter().any(|own| own.in_each_region.is_some()) {
             return place_in_each_region(draft, id, setting.options.iter().find(|own| own.label == label));
         }

@@ -258,3 +258,24 @@ fn a_strongly_consistent_global_table_has_one_replica_in_each_region() {
     let local = row(&strong, "Global table").answer(&strong, "no").unwrap().brief;
     assert_eq!(replicas(&local), None);
 }
+
+#[test]
+fn a_setting_keeps_its_value_when_another_answer_changes_its_effect() {
+    for (before, commit, after, shown, stored) in [
+        ("asynchronous", "on", "ANY 1", "on", "k_fsync"),
+        ("asynchronous", "off", "ANY 2", "off", "leader_mem"),
+        ("ANY 1", "on", "asynchronous", "on", "leader_fsync"),
+        ("ANY 1", "remote_apply", "asynchronous", "on", "leader_fsync"),
+        ("ANY 1", "local", "ANY 2", "local", "leader_fsync"),
+    ] {
+        let brief = answered(&[
+            ("Parts", "api -> postgres"),
+            ("Replicas", "3"),
+            ("Replication", before),
+            ("Commit", commit),
+            ("Replication", after),
+        ]);
+        let level = brief.get("dataset.postgres.replication.ack_level");
+        assert_eq!((&*row(&brief, "Commit").value, level), (shown, Some(stored.into())), "{before}, {commit}, {after}");
+    }
+}
