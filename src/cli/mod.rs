@@ -36,6 +36,7 @@ use progress::Progress;
 use table::Table;
 
 use crate::collect::CollectVec;
+use crate::order::Order;
 
 /// Imports that all commands share.
 mod prelude {
@@ -95,8 +96,22 @@ pub fn run(args: impl IntoIterator<Item = OsString>) -> ExitCode {
     }
     let parse =
         |args: &[OsString]| overview::grouped(Cli::command()).color(choice.for_clap()).try_get_matches_from(args);
-    let matches = parse(&args)
-        .or_else(|e| with_only_brief(&args, &e).and_then(|all| all.iter().find_map(|args| parse(args).ok())).ok_or(e));
+    let matches = match parse(&args) {
+        Err(e) if e.kind() == clap::error::ErrorKind::MissingRequiredArgument => {
+            let briefs = brief_names();
+            let completed = briefs.first().map(|name| with_brief(&args, name)).unwrap_or_default();
+            match completed.iter().find_map(|args| parse(args).ok()) {
+                Some(_) if briefs.len() > 1 => {
+                    let failure = several_briefs(&briefs);
+                    print_json_failure(&failure, &args, &mut out);
+                    return finish(Err(failure));
+                }
+                Some(matches) => Ok(matches),
+                None => Err(e),
+            }
+        }
+        matches => matches,
+    };
     let cli = match matches.and_then(|matches| Cli::from_arg_matches(&matches)) {
         Ok(cli) => cli,
         Err(e) => {
@@ -126,17 +141,30 @@ pub fn run(args: impl IntoIterator<Item = OsString>) -> ExitCode {
     finish(outcome.inspect_err(|failure| print_json_failure(failure, &args, &mut context.out)))
 }
 
-/// The arguments with the only brief of the folder behind the command, or else at their end, if the command lacks its file.
-fn with_only_brief(args: &[OsString], error: &clap::Error) -> Option<[Vec<OsString>; 2]> {
-    (error.kind() == clap::error::ErrorKind::MissingRequiredArgument).then_some(())?;
-    let at = args.iter().skip(1).position(|word| word.to_str().is_some_and(args::Command::has_subcommand))? + 1;
+/// The briefs of the current folder, in alphabetical order.
+fn brief_names() -> Vec<OsString> {
+    let briefs = crate::app::store::briefs(Path::new(""));
+    let mut names = briefs.iter().filter_map(|path| path.file_name()).map(ToOwned::to_owned).collect_vec();
+    names.order();
+    names
+}
+
+/// The arguments with a brief behind the command, and with it at their end.
+fn with_brief(args: &[OsString], name: &OsString) -> Vec<Vec<OsString>> {
+    let command = args.iter().skip(1).position(|word| word.to_str().is_some_and(args::Command::has_subcommand));
+    let Some(at) = command.map(|place| place + 1) else { return Vec::new() };
     // These create a brief, or compare two.
     if ["new", "import", "diff"].iter().any(|command| args[at] == *command) {
-        return None;
+        return Vec::new();
     }
-    let brief = crate::app::store::only_brief(Path::new(""))?;
-    let name = [brief.file_name()?.to_owned()];
-    Some([at, args.len() - 1].map(|at| [&args[..=at], &name, &args[at + 1..]].concat()))
+    let name = std::slice::from_ref(name);
+    [at, args.len() - 1].map(|at| [&args[..=at], name, &args[at + 1..]].concat()).into()
+}
+
+fn several_briefs(names: &[OsString]) -> Failure {
+    let names = names.iter().map(|name| name.to_string_lossy()).collect_vec();
+    Failure::new(format_args!("this folder has several briefs: {}", crate::text::listed(&names, 4)))
+        .hint("name one of them behind the command")
 }
 
 /// Prints a failure as JSON if JSON was requested and none was printed. It reads the raw arguments, because parsing

@@ -57,6 +57,7 @@ fn what_the_files_no_longer_contain_is_kept_until_it_is_pruned() {
     std::fs::remove_file(w.path("deploy/stock.yaml")).unwrap();
     let ran = w.run(&["import", "deploy", "--prune"]);
     assert_eq!(ran.code, 0, "{}{}", ran.out, ran.err);
+    assert!(ran.out.contains("Removed") && !ran.out.contains("--prune"), "{}", ran.out);
     let text = w.read("deploy.brief.toml");
     assert!(!text.contains("stock") && text.contains("[service.front]"), "{text}");
 }

@@ -161,6 +161,10 @@ pub fn nothing(found: &Found, paths: &[PathBuf]) -> Option<String> {
         }
         (Some(first), _) => format!("{} was not read, and no other file has a known format", first.what),
         (None, 0) => "no configuration files found".to_owned(),
+        (None, _) if !found.files.is_empty() => {
+            let files = report::listed(&found.files.iter().map(|file| &**file).collect_vec());
+            format!("no service is deployed by {files}; also give the files that deploy the services")
+        }
         (None, n) => format!("{} read, none has a known format", report::count(n, "file")),
     };
     found.values.is_empty().then(|| format!("{}: {what}", given()))

@@ -1,6 +1,6 @@
 //! `dsbench calc FORMULA`: one line of arithmetic.
 
-use crate::app::store::is_brief;
+use crate::app::store::only_brief;
 use crate::app::tasks::calc::line::Line;
 use crate::cli::prelude::*;
 
@@ -11,7 +11,7 @@ pub(super) fn run(words: &[String], brief: Option<&Path>, json: bool, context: &
     let line = Line::parse(&words.into_iter().map(String::as_str).collect_vec().join(" "))?;
     let path = match brief.or(files.first().map(Path::new)) {
         Some(path) => Some(path.to_owned()),
-        None if line.needs_brief() => only_brief(),
+        None if line.needs_brief() => only_brief(Path::new("")).and_then(|path| path.file_name().map(PathBuf::from)),
         None => None,
     };
     let loaded = path.as_deref().map(load).transpose()?;
@@ -24,11 +24,4 @@ pub(super) fn run(words: &[String], brief: Option<&Path>, json: bool, context: &
         }
     }
     Ok(if report.holds == Some(false) { Verdict::No } else { Verdict::Yes })
-}
-
-/// The brief of the current folder, if it has exactly one.
-fn only_brief() -> Option<PathBuf> {
-    let entries = std::fs::read_dir(".").ok()?.flatten();
-    let mut briefs = entries.map(|entry| PathBuf::from(entry.file_name())).filter(|path| is_brief(path)).collect_vec();
-    if briefs.len() == 1 { briefs.pop() } else { None }
 }

@@ -56,7 +56,7 @@ impl Line {
     pub fn calculate(&self, brief: Option<&Brief>) -> Result<LineReport, Failure> {
         let empty = Brief::default();
         if let Err(mistake) = Validation::new(brief.unwrap_or(&empty)).query(&self.query) {
-            return Err(self.refused(mistake, brief.is_some()));
+            return Err(self.refused(mistake, brief));
         }
         let w = System::new(brief.unwrap_or(&empty));
         let mut report = LineReport {
@@ -90,11 +90,12 @@ impl Line {
         Ok(report)
     }
 
-    fn refused(&self, mut mistake: Mistake, has_brief: bool) -> Failure {
+    fn refused(&self, mut mistake: Mistake, brief: Option<&Brief>) -> Failure {
         let calculators = CALCULATORS.iter().map(|calculator| calculator.name).collect_vec();
         let is_one_word = matches!(&self.query.subject, Subject::Figure(formula) if formula.as_name().is_some_and(|name| !name.contains('.')));
         // A name of the brief that is nearly the same is the better guess.
-        let has_near_name = mistake.help.as_ref().is_some_and(|help| help.starts_with("did you mean"));
+        let names = brief.map(crate::model::brief::worksheet::names_of).unwrap_or_default();
+        let has_near_name = did_you_mean(&self.text, names.iter().map(String::as_str)).is_some();
         if is_one_word
             && !has_near_name
             && let Some(near) = did_you_mean(&self.text, calculators)
@@ -102,7 +103,7 @@ impl Line {
             return Failure::new(format_args!("unknown calculator \"{}\"", self.text)).hint(near);
         }
         let follows_slash = self.text.get(..mistake.offset).is_some_and(|before| before.ends_with('/'));
-        if !has_brief && self.needs_brief() && !follows_slash {
+        if brief.is_none() && self.needs_brief() && !follows_slash {
             mistake.help = Some("name the brief that has it".to_owned());
         }
         pointed_at(&self.text, mistake)

@@ -102,6 +102,11 @@ impl<'a> Validation<'a> {
             }
         };
         match (result, &query.format.unit) {
+            (Ok(quantity), Some(unit)) if query.format.is_time_of_day => {
+                let expected = "the time since midnight, as in `22 h + 90 min`";
+                let no_time = |_| Mistake::new(query.unit_offset, quantity.to_string(), expected);
+                quantity.fit(&unit.one(), query.unit_offset).map_err(no_time)
+            }
             (Ok(quantity), Some(unit)) => quantity.fit(&unit.one(), query.unit_offset),
             (Err(Failure::Mistake { name: None, mistake }), _) => Err((*mistake).clone()),
             // A mistake behind a name is reported at its own line.
