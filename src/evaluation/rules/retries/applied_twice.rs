@@ -11,11 +11,23 @@ rule!(
 /// After these errors the request may have been executed.
 const UNSURE: [RetryOn; 2] = [RetryOn::Timeout, RetryOn::UnavailableAfterSend];
 
+/// Whether the brief says of a call to one of its own services that it has several attempts and no protection. IDM-08
+/// checks the calls to external services.
+fn is_unsafe_to_repeat(c: &CallView<'_>) -> bool {
+    let mode = c.idempotency_mode();
+    let is_own = c.callee().is_some_and(|callee| !callee.is_external());
+    is_own && c.attempts().stated() && mode.stated() && mode.value == Some(IdempotencyMode::None)
+}
+
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
     for c in w.calls().filter(CallView::retries) {
         // The default retries only requests that were certainly not executed.
         let on = c.retry_on();
-        let stated = if on.stated() { on.value.clone().unwrap_or_default() } else { continue };
+        let is_open = !on.stated();
+        if is_open && !is_unsafe_to_repeat(&c) {
+            continue;
+        }
+        let stated = if is_open { vec![RetryOn::Timeout] } else { on.value.clone().unwrap_or_default() };
         let risky: Vec<String> = stated.iter().filter(|r| UNSURE.contains(r)).map(|r| r.in_prose()).collect_vec();
         // Configured retries may include writes; the default of such a product does not.
         let spared = on.origin != Origin::Stated && c.client().is_some_and(|p| p.setting.writes_once);
@@ -24,7 +36,11 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         }
         let mut t = out.trace();
         let attempts = c.take_attempts(&mut t);
-        t.take(on);
+        if is_open {
+            t.wait_for(on.at);
+        } else {
+            t.take(on);
+        }
         let Some(what) = out.needed(repeated(&c, &mut t), rule, &c.at, &t) else { continue };
         if is_left_to_steps(w, &c.at, &t) {
             continue;
@@ -38,12 +54,14 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
             if let Some(store) = key_store(&c.carried()) {
                 keyed.push(set(&c.at, "idempotency.store", store));
             }
+            let cause = if is_open {
+                "it retries, and has no idempotency key".to_owned()
+            } else {
+                format!("it retries on {} without an idempotency key", risky.join(" and "))
+            };
+            let finding = if is_open { finding.condition("timeouts are retried") } else { finding };
             finding
-                .says(phrase!(
-                    "{} can apply {what} up to {attempts} times: it retries on {} without an idempotency key",
-                    c.at.named(),
-                    risky.join(" and ")
-                ))
+                .says(phrase!("{} can apply {what} up to {attempts} times: {cause}", c.at.named()))
                 .fields(["retry_on", "idempotency.mode"])
                 .set(0, "retry only requests that were certainly not executed", "retry_on", without(&stated, &UNSURE))
                 .set(0, "make one attempt", "attempts", 1)

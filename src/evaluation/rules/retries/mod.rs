@@ -44,19 +44,24 @@ pub(super) fn repeated(c: &CallView<'_>, t: &mut Provenance) -> Option<Phrase> {
     if t.take(c.idempotency_mode()) != Some(IdempotencyMode::None) {
         return None;
     }
+    let all = c.carried();
+    if all.is_empty() {
+        // There is no operation to name, so only the mode can say that the call merely reads.
+        t.mention(c.operations())?;
+        if !c.idempotency_mode().stated() {
+            t.wait_for(c.idempotency_mode().at);
+        } else if !c.operations().stated() {
+            t.take(c.operations());
+        }
+        t.set_threshold("the call changes data (a read has the mode \"natural\")".into());
+        return Some("its writes".into());
+    }
     // The only call to a service performs all its operations.
-    let only =
-        !c.carried().is_empty() && c.stated().to().as_ref().is_some_and(|to| c.system().calls_to(to).count() == 1);
-    if only {
+    if c.stated().to().as_ref().is_some_and(|to| c.system().calls_to(to).count() == 1) {
         t.mention(c.operations())?
     } else {
         t.take(c.operations())?
     };
-    let all = c.carried();
-    if all.is_empty() {
-        t.set_threshold("the call changes data, and is repeated after its callee has received it".into());
-        return Some("its writes".into());
-    }
     let mut harmed = harmful(all);
     if !harmed.iter().all(|o| is_passed_on_safely(c, o)) {
         harmed.retain(|o| !is_passed_on_safely(c, o));
