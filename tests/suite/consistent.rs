@@ -190,3 +190,163 @@ fn an_outbox_is_suggested_only_for_a_store_with_transactions() {
         assert_eq!(text.contains("in the same transaction"), has_transactions, "{text}");
     }
 }
+
+#[test]
+fn the_document_keeps_the_names_of_consistency_levels() {
+    for (levels, shown) in [
+        ("quorum = { writes = 'LOCAL_QUORUM', reads = 'LOCAL_ONE' }", "`LOCAL_QUORUM`, `LOCAL_ONE` (chosen)"),
+        ("quorum.writes = 'LOCAL_QUORUM'", "`LOCAL_QUORUM`, `LOCAL_ONE` (chosen)"),
+        ("quorum.reads = 'local_quorum'", "`LOCAL_ONE`, `LOCAL_QUORUM` (chosen)"),
+        ("quorum = { writes = 'QUORUM', reads = 'ONE' }", "`QUORUM`, `ONE` (chosen)"),
+        ("w = 3, r = 2", "`ALL`, `QUORUM` (chosen)"),
+    ] {
+        let text = document(&format!(
+            "service.api.datasets = ['db']\ndataset.db = {{ product = 'cassandra', replication = {{ n = 3, {levels} }} }}"
+        ));
+        assert!(text.contains(shown), "{levels}: {text}");
+    }
+}
+
+#[test]
+fn a_retried_call_without_a_key_is_open_until_it_says_what_it_retries() {
+    for (call, said) in [
+        ("idempotency.mode = 'none'", Some("call.l.retry_on")),
+        ("retry_on = ['timeout']", Some("state call.l.idempotency.mode")),
+        ("retry_on = ['timeout'], operations = []", Some("state call.l.idempotency.mode")),
+        ("retry_on = ['timeout'], idempotency.mode = 'natural'", None),
+        ("retry_on = ['connect_fail'], idempotency.mode = 'none'", None),
+        ("critical = true", None),
+    ] {
+        let text = checked(&format!(
+            "service = {{ api = {{}}, ledger = {{}} }}
+             call.l = {{ from = 'api', to = 'ledger', timeout = '2s', attempts = 3, {call} }}"
+        ));
+        match said {
+            Some(field) => assert!(text.contains("open RTY-01") && text.contains(field), "{call}: {text}"),
+            None => assert!(!text.contains("RTY-01"), "{call}: {text}"),
+        }
+    }
+}
+
+#[test]
+fn a_limit_that_only_a_default_gives_is_not_named_by_its_id() {
+    for stack in ["django", "flask", "rails"] {
+        let text = checked(&format!(
+            "service.api = {{ built_with = ['{stack}'], replicas = 2, service_time.mean = '200ms' }}"
+        ));
+        assert!(text.contains("api runs short of threads") && !text.contains("api-threads:"), "{text}");
+    }
+}
+
+#[test]
+fn a_scenario_loses_the_region_that_its_failure_names() {
+    for (scope, need) in [(", scope = ['north/*']", "50/s"), (", scope = ['south/*']", "25/s"), ("", "50/s")] {
+        let brief = format!(
+            "region = {{ north.zones = ['a', 'b'], south.zones = ['a'] }}
+             service.api = {{ replicas = 6, placement = ['north/a', 'north/b', 'south/a'] }}
+             failure.region = {{ mode = 'region_loss', stance = 'tolerate_degraded'{scope} }}
+             scenario.lost.during = 'region'"
+        );
+        let text = output(&brief, &["calc", "api.load / api.instances @lost"]);
+        assert!(text.ends_with(need), "{scope}: {text}");
+    }
+}
+
+const QUOTA: &str = "service.api = { replicas = 2, instance_capacity = '200/s' }
+    values.sms = '80/s'
+    check.quota = { text = 'SMS quota', test = 'api.load <= sms' }
+    failure.rush = { mode = 'overload', magnitude = 2, stance = 'tolerate_degraded' }";
+
+#[test]
+fn a_limit_without_arithmetic_is_explained_by_its_need_at_the_peak() {
+    let text = document(QUOTA);
+    assert!(text.contains("It needs 100/s of 80/s at the peak"), "{text}");
+    assert!(text.contains("lower the need to 80/s, or raise the limit to 200/s"), "{text}");
+}
+
+#[test]
+fn the_size_of_an_overload_is_told_from_the_growth_that_reaches_a_limit() {
+    let text = checked(QUOTA);
+    assert!(text.contains("at 2 times today's peak (in an overload of 2 times the peak)"), "{text}");
+}
+
+#[test]
+fn a_simulation_says_that_it_leaves_out_the_limits_of_the_author() {
+    let arguments = ["simulate", "--fault", "load,factor=2", "--seeds", "1"];
+    assert!(output(QUOTA, &arguments).contains("own limits are not simulated"));
+    assert!(!output("service.api.capacity = '400/s'", &arguments).contains("own limits"));
+}
+
+#[test]
+fn a_command_without_its_file_lists_the_briefs_of_the_folder() {
+    let folder = folder("service.api = {}");
+    folder.write("b.brief.toml", HEAD);
+    for arguments in [&["check"][..], &["export", "--check"], &["simulate"]] {
+        let ran = folder.run(arguments);
+        assert!(ran.code == 2 && ran.err.contains("several briefs: a.brief.toml and b.brief.toml"), "{}", ran.err);
+    }
+}
+
+#[test]
+fn a_time_of_day_of_another_kind_of_value_is_refused_in_its_own_words() {
+    for formula in ["5 GB as time of day", "150/s as time of day", "$3 as time of day"] {
+        let ran = Sandbox::new().run(&["calc", formula]);
+        assert!(
+            ran.code == 2 && ran.err.contains("the time since midnight") && !ran.err.contains("1 min"),
+            "{}",
+            ran.err
+        );
+    }
+}
+
+#[test]
+fn an_import_of_settings_without_their_services_says_what_is_missing() {
+    let folder = Sandbox::new();
+    folder.write("services/orders/config.yaml", "upstreams:\n  stock:\n    timeout_ms: 300\n");
+    folder.write(
+        "import.map.toml",
+        "[[row]]\nfiles = 'services/*/config.yaml'\nkey = 'upstreams.*.timeout_ms'\nfield = 'call.{dir}-{1}.timeout'\nunit = 'ms'\n",
+    );
+    let ran = folder.run(&["import", ".", "--brief", FILE]);
+    assert!(ran.code == 2 && ran.err.contains("no service is deployed by services/orders/config.yaml"), "{}", ran.err);
+}
+
+const WITHIN_QUOTA: &str = "service.api = {}\ncheck.quota.test = 'api.load <= 200/s'\n";
+
+#[test]
+fn a_settled_risk_claims_scenarios_only_if_the_brief_has_some() {
+    for (more, has_scenarios) in [("", false), ("scenario.sale.load = 1.2", true)] {
+        let text = document(&format!("{WITHIN_QUOTA}risk.r = {{ headline = 'Quota', checks = ['quota'] }}\n{more}"));
+        assert!(text.contains("*Settled:*"), "{text}");
+        assert_eq!(text.contains("its limit in every calculated scenario"), has_scenarios, "{text}");
+    }
+}
+
+#[test]
+fn a_brief_whose_goals_are_mostly_open_is_not_ready_for_approval() {
+    let open = "slo.up = { workload = 'users', sli = 'availability', objective = '99.9%' }
+        slo.fast = { workload = 'users', sli = 'latency', objective = '99%', threshold = '1s' }";
+    assert!(document(WITHIN_QUOTA).contains("Ready for approval"));
+    assert!(!document(&format!("{WITHIN_QUOTA}{open}")).contains("Ready for approval"));
+}
+
+const DECIDED: &str = "service.api = {}
+    values.quota = '80/s'
+    check.sms.test = 'api.load <= quota'
+    risk.r = { headline = 'Quota', checks = ['sms'] }
+    change.buy = { after = 'Buy more', for = ['r'], set.quota = '200/s' }";
+
+#[test]
+fn a_test_passes_at_the_limit_and_not_at_the_calculated_need() {
+    let text = document(DECIDED);
+    assert!(text.contains("At most 200/s (calculated: 100/s)"), "{text}");
+}
+
+#[test]
+fn a_review_names_the_decision_on_a_finding_in_place_of_a_fix() {
+    let text = output(DECIDED, &["review"]);
+    assert!(
+        text.contains("the author has decided on it in the risk `r`") && !text.contains("lower the need"),
+        "{text}"
+    );
+}

@@ -162,6 +162,10 @@ fn made_conditional(mut finding: Finding, defaults: &[&Presumed], w: &System<'_>
     if defaults.iter().all(|own| own.of.is_guessed()) {
         finding.trace.mark_as_guessed();
     }
+    // The author does not know the id of such a limit, and the headline names its service.
+    if finding.at.first().is_some_and(is_unstated) {
+        finding = finding.without_subject();
+    }
     finding.severity = finding.severity.min(Severity::Warn);
     finding.trace.attach(Condition { headline, defaults: defaults.iter().copied().cloned().collect_vec() });
     let condition = in_words(defaults);

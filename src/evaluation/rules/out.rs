@@ -163,6 +163,11 @@ impl Finding {
         self.with_message(message)
     }
 
+    pub(super) fn without_subject(self) -> Self {
+        let message = Message { subject: Phrase::new(), ..self.parts_of_message() };
+        self.with_message(message)
+    }
+
     /// Adds to the end of its message.
     pub(super) fn and_says(self, more: &Phrase) -> Self {
         let mut message = self.parts_of_message();

@@ -118,7 +118,10 @@ pub(crate) fn study_in_stages(
 ) -> Result<Study, Error> {
     let (options, stages) = (&request.options, 4 + usize::from(request.map));
     let (scenarios, skipped) = stage(control, (0, stages), |control| scenarios(w, request, control))?;
-    let notes = scenarios[0].notes.iter().cloned().chain(skipped).collect_vec();
+    let mut notes = scenarios[0].notes.iter().cloned().chain(skipped).collect_vec();
+    if !w.written().check.is_empty() {
+        notes.insert(0, "The brief's own limits are not simulated; `dsbench check` calculates them.".to_owned());
+    }
     let mut study = Study { scenarios, load_limit: None, limiting_fault: None, fixes: Vec::new(), map: None, notes };
     on(Stage::Verdict, &study);
     let (all, worst) = (study.scenarios.iter().collect_vec(), &study.scenarios[0]);

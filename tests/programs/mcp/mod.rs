@@ -59,7 +59,8 @@ python_tests! {
         the_plugin_and_the_manual_match_the_tools;
     prose:
         the_example_of_the_skill_gives_a_text_that_stays_true,
-        the_wrong_figures_of_an_rfc_are_reported;
+        the_wrong_figures_of_an_rfc_are_reported,
+        each_of_many_false_claims_has_its_place;
     bad_input:
         wrong_calls_are_error_results_and_the_server_goes_on,
         nothing_outside_the_folder_is_read_or_written,

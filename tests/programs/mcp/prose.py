@@ -62,3 +62,12 @@ async def the_wrong_figures_of_an_rfc_are_reported():
     assert pages[0]["wrong_figures"] == ["rfc.md:1: the text says 75 threads, but the result is 60/s x 1.5 s = 90 threads"]
     assert len(pages) == 2 and "".join(page["text"] for page in pages) == text.replace(marker, "90 threads")
     assert Path("rfc.md").read_text() == text
+
+
+async def each_of_many_false_claims_has_its_place():
+    Path("rfc.md").write_text("It always fits{holds threads}.\n\n" * 15)
+    async with connect() as server:
+        await server.call("new", brief=BRIEF)
+        await server.call("set", **json.loads(example("json")))
+        claims = (await server.call("export", brief=BRIEF, into="rfc.md"))["false_claims"]
+    assert re.findall(r"rfc\.md:(\d+)", " ".join(claims)) == [str(line) for line in range(1, 30, 2)]

@@ -35,7 +35,7 @@ fn no_default_rate_is_a_need() {
         &table(&changed(&overload, "stance", "magnitude = 3, stance")),
         "api, each instance: needs 3,000/s",
         "open",
-        "at 3 times the peak",
+        "in an overload of 3 times the peak",
     );
 }
 

@@ -287,18 +287,21 @@ fn reasons(check: &Check) -> Phrase {
     let others = || check.other_outcomes().filter(|outcome| percent(outcome.usage) != percent(worst.outcome.usage));
     let misses = others().filter(is_miss).take(OTHERS);
     let usual = others().filter(|outcome| outcome.is_at_peak());
+    let arithmetic = parts.joined("; ");
     let in_words = |outcome: &Outcome| {
-        if check.scenario_of(outcome).is_empty() {
-            phrase!("{} otherwise", percent(outcome.usage))
+        let when = if check.scenario_of(outcome).is_empty() { phrase!("otherwise") } else { outcome.words.clone() };
+        // Without arithmetic, the two sides in the other scenarios are what explains the result.
+        if arithmetic.is_empty() {
+            let [need, limit] = outcome.shown.each_ref().map(Authored);
+            phrase!("{need} of {limit} {when}")
         } else {
-            outcome.usage_in_words()
+            phrase!("{} {when}", percent(outcome.usage))
         }
     };
     let others = Phrase::join(misses.chain(usual).map(in_words), "and");
-    let arithmetic = parts.joined("; ");
     match (arithmetic.is_empty(), others.is_empty()) {
         (_, true) => arithmetic,
-        (true, false) => phrase!("Its use is {others}"),
+        (true, false) => phrase!("It needs {others}"),
         (false, false) => phrase!("{arithmetic}. Its use is {others}"),
     }
 }

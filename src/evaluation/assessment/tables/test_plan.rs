@@ -132,7 +132,7 @@ fn of_check(w: &System<'_>, entry: &Entry<'_>, check: &Check) -> Option<Test> {
     let case = if outcome.is_at_peak() {
         phrase!("run the peak load")
     } else {
-        phrase!("stage the case \"{}\"", outcome.words)
+        phrase!("reproduce the scenario \"{}\"", outcome.words)
     };
     let action = phrase!("{case}, and measure \"{}\"", Authored(&check.text));
     Some(Test { mode: None, ..test(FailureMode::Overload, action, pass_mark(w, entry, check), "") })

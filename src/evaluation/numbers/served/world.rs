@@ -88,6 +88,10 @@ impl World {
         }
     }
 
+    pub fn is_only_overloaded(&self) -> bool {
+        self.load > 1.0 && self.events.is_empty() && self.down.is_empty() && self.slow.is_empty()
+    }
+
     /// Whether a part is itself down or slow.
     pub fn names(&self, part: &FieldRef) -> bool {
         self.down.contains(part) || self.slow.iter().any(|(slow, _)| slow == part)

@@ -57,7 +57,7 @@ fn advice(w: &System<'_>, check: &Check, worst: &Outcome) -> String {
     } else if worst.limit.size <= 0.0 {
         format!("raise the limit to {}", worst.shown[0])
     } else {
-        format!("lower the need to {}, or raise the limit", worst.shown[1])
+        format!("lower the need to {}, or raise the limit to {}", worst.shown[1], worst.shown[0])
     };
     let Some(changed) = with_changes(w).and_then(|sheet| sheet.check(check.at.name())) else { return plain };
     let Some(after) = &changed.worst else { return plain };

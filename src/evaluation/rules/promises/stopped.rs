@@ -124,11 +124,10 @@ fn placed(finding: Finding, w: &System<'_>, harm: &Harm, kind: PromiseKind) -> F
         PromiseKind::ZoneLoss => (regions.into_iter().flatten().map(|zone| vec![zone]).collect_vec(), "zones"),
         _ => (regions, "regions"),
     };
-    // The standby of a hosted database stays in its region.
     let hosted =
         w.dataset(harm.at.name()).filter(|d| d.at == harm.at && d.is_opaque() && d.replication().idle_standbys() > 0);
     if hosted.is_some() && kind != PromiseKind::ZoneLoss {
-        return finding.advise("keep a replica in another region, and promote it after the loss");
+        return finding.advise(crate::evaluation::rules::quorum::place::BEYOND_STANDBY);
     }
     let replicas =
         harm.at.id.filter(|_| harm.at.kind == "dataset").and_then(|id| w.dataset(&id)?.replication().n().value);

@@ -6,6 +6,10 @@ use crate::model::system::loss::{LostQuorum, stated_zones, worst_place};
 use crate::model::system::replicas::{Need, Purpose, Quorums};
 use crate::text;
 
+/// The advice against a lost region for a hosted database, whose standby stays in its region.
+pub(in crate::evaluation::rules) const BEYOND_STANDBY: &str =
+    "keep a replica in another region, and promote it after the loss";
+
 pub(super) fn whole(zone: &str) -> &str {
     zone
 }
@@ -99,7 +103,11 @@ pub(super) fn judge(
                 .fields(["replication.placement"]);
             loss.accepted(
                 w,
-                with_placement_fix(finding, &d, &quorums, kind, places),
+                if mode == FailureMode::RegionLoss && d.replication().idle_standbys() > 0 {
+                    finding.advise(BEYOND_STANDBY)
+                } else {
+                    with_placement_fix(finding, &d, &quorums, kind, places)
+                },
                 phrase!("accept that {} stops when a {kind} is lost", d.id),
             )
         });
@@ -148,10 +156,6 @@ fn with_placement_fix(
     kind: &str,
     places: &[Vec<String>],
 ) -> Finding {
-    // The standby of a hosted database stays in its region.
-    if kind == "region" && d.replication().idle_standbys() > 0 {
-        return finding.advise("keep a replica in another region, and promote it after the loss");
-    }
     let most = quorums.tolerance();
     let count = usize::try_from(quorums.count).unwrap_or(usize::MAX);
     let Some(to) = spread(places, count, most) else {
