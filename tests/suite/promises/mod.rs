@@ -316,7 +316,7 @@ fn a_command_takes_the_only_brief_of_its_folder() {
     folder.write("one.brief.toml", "schema = 1\n[service.api]\n");
     assert_eq!(folder.run(&["check", "--design"]).ok(), folder.run(&["check", "--design", "one.brief.toml"]).ok());
     folder.write("two.brief.toml", "schema = 1\n");
-    assert!(folder.run(&["check", "--design"]).wrong().contains("required"));
+    assert!(folder.run(&["check", "--design"]).wrong().contains("one.brief.toml and two.brief.toml"));
 }
 
 #[test]

@@ -108,7 +108,7 @@ fn requests_behind_a_cache_fail_after_the_whole_timeout() {
 #[test]
 fn quorums_that_the_brief_does_not_state_are_not_called_chosen() {
     let brief = format!("{BASE}{CALL}[dataset.db]\nproduct = 'cassandra'\nreplication.n = 3\n");
-    assert!(unabridged(&brief).contains("`ONE`, `ONE` (default)"));
+    assert!(unabridged(&brief).contains("`LOCAL_ONE`, `LOCAL_ONE` (default)"));
     assert!(unabridged(&format!("{brief}replication.w = 1\nreplication.r = 1\n")).contains("`ONE`, `ONE` (chosen)"));
 }
 
