@@ -260,7 +260,7 @@ const QUOTA: &str = "service.api = { replicas = 2, instance_capacity = '200/s' }
 #[test]
 fn a_limit_without_arithmetic_is_explained_by_its_need_at_the_peak() {
     let text = document(QUOTA);
-    assert!(text.contains("It needs 100/s of 80/s at the peak"), "{text}");
+    assert!(text.contains("It needs 100/s at the peak"), "{text}");
     assert!(text.contains("lower the need to 80/s, or raise the limit to 200/s"), "{text}");
 }
 
@@ -349,4 +349,24 @@ fn a_review_names_the_decision_on_a_finding_in_place_of_a_fix() {
         text.contains("the author has decided on it in the risk `r`") && !text.contains("lower the need"),
         "{text}"
     );
+}
+
+#[test]
+fn half_a_per_cent_is_rounded_alike_in_limits_and_in_numbers() {
+    for (need, shown) in [("100.5", "101%"), ("101.5", "102%"), ("253.5", "254%")] {
+        let brief = format!("service.api = {{}}\ncheck.q.test = '{need} <= 100'");
+        let text = output(&brief, &["derive"]);
+        assert!(text.contains(&format!("q: {shown}")) && text.contains(&format!("the limit {shown}")), "{text}");
+    }
+}
+
+#[test]
+fn a_provider_that_can_be_called_twice_gets_one_finding() {
+    for retries in ["attempts = 2", "attempts = 2, retry_on = ['timeout']", "retry_on = ['timeout']"] {
+        let text = checked(&format!(
+            "service = {{ api = {{}}, pay.external = true }}
+             call.pay = {{ from = 'api', to = 'pay', timeout = '2s', idempotency.mode = 'none', {retries} }}"
+        ));
+        assert!(text.contains("IDM-08") && !text.contains("RTY-01"), "{retries}: {text}");
+    }
 }

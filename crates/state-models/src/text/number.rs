@@ -7,9 +7,12 @@ pub fn rounded(x: f64, digits: i32) -> f64 {
     }
     let shift = digits - 1 - x.abs().log10().floor() as i32;
     let scale = 10f64.powi(shift.abs());
-    // A decimal half can be slightly smaller in floating point.
-    let whole = |x: f64| (x + 1e-9f64.copysign(x)).round();
     if shift < 0 { whole(x / scale) * scale } else { whole(x * scale) / scale }
+}
+
+/// Rounds a half up, also a decimal one that is slightly smaller in floating point.
+fn whole(x: f64) -> f64 {
+    (x + 1e-9f64.copysign(x)).round()
 }
 
 /// The same number with three significant digits.
@@ -34,7 +37,7 @@ pub fn show_short(x: f64) -> String {
         let places = (2 - magnitude).clamp(0, 9) as usize;
         // Halves round up, as in the document; the formatter would round them to even.
         let scale = 10f64.powi(places as i32);
-        decimals((x * scale).round() / scale, places)
+        decimals(whole(x * scale) / scale, places)
     } else {
         format!("{x:.2e}")
     }
@@ -98,7 +101,7 @@ pub fn percent(share: f64) -> String {
 
 /// A share in whole per cent.
 pub fn whole_percent(share: f64) -> String {
-    format!("{:.0}%", (share * 100.0).round())
+    format!("{:.0}%", whole(share * 100.0))
 }
 
 /// A stated share in per cent, with all its digits but without the noise of binary fractions.

@@ -240,7 +240,7 @@ mod tests {
         assert_eq!(first.rule, "RTY-02");
         assert!(first.fix.is_some() && seen.more == 0);
         let effect: Vec<String> = seen.effect.iter().map(Delta::words).collect();
-        assert_eq!(effect, ["payments: worst-case load 2430/s to 810/s", "payments: retry-storm load 2.02x to 0.675x"]);
+        assert_eq!(effect, ["payments: worst-case load 2430/s to 810/s", "payments: retry-storm load 2.03x to 0.675x"]);
         assert!(seen.objectives[0].text.starts_with("availability 99.9%: expected "), "{:?}", seen.objectives);
     }
 

@@ -293,7 +293,8 @@ fn reasons(check: &Check) -> Phrase {
         // Without arithmetic, the two sides in the other scenarios are what explains the result.
         if arithmetic.is_empty() {
             let [need, limit] = outcome.shown.each_ref().map(Authored);
-            phrase!("{need} of {limit} {when}")
+            let has_same_limit = outcome.shown[1] == worst.outcome.shown[1];
+            if has_same_limit { phrase!("{need} {when}") } else { phrase!("{need} of {limit} {when}") }
         } else {
             phrase!("{} {when}", percent(outcome.usage))
         }

@@ -11,12 +11,9 @@ rule!(
 /// After these errors the request may have been executed.
 const UNSURE: [RetryOn; 2] = [RetryOn::Timeout, RetryOn::UnavailableAfterSend];
 
-/// Whether the brief says of a call to one of its own services that it has several attempts and no protection. IDM-08
-/// checks the calls to external services.
-fn is_unsafe_to_repeat(c: &CallView<'_>) -> bool {
+fn is_stated_as_unsafe(c: &CallView<'_>) -> bool {
     let mode = c.idempotency_mode();
-    let is_own = c.callee().is_some_and(|callee| !callee.is_external());
-    is_own && c.attempts().stated() && mode.stated() && mode.value == Some(IdempotencyMode::None)
+    mode.stated() && mode.value == Some(IdempotencyMode::None)
 }
 
 fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
@@ -24,7 +21,13 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         // The default retries only requests that were certainly not executed.
         let on = c.retry_on();
         let is_open = !on.stated();
-        if is_open && !is_unsafe_to_repeat(&c) {
+        if is_open && !(is_stated_as_unsafe(&c) && c.attempts().stated()) {
+            continue;
+        }
+        // IDM-08 reports such a call to an external service, and needs no operations for that.
+        let is_external = c.callee().is_some_and(|callee| callee.is_external());
+        let lacks_operations = !c.operations().stated() && c.carried().is_empty();
+        if is_external && is_stated_as_unsafe(&c) && (is_open || lacks_operations) {
             continue;
         }
         let stated = if is_open { vec![RetryOn::Timeout] } else { on.value.clone().unwrap_or_default() };
