@@ -229,6 +229,17 @@ fn a_retried_call_without_a_key_is_open_until_it_says_what_it_retries() {
 }
 
 #[test]
+fn a_call_that_is_stated_not_to_be_repeatable_is_a_risk_without_its_operations() {
+    for callee in ["service.ledger = {}", "dataset.ledger.product = 'postgresql'", "dataset.ledger.product = 'redis'"] {
+        let text = checked(&format!(
+            "service.api = {{}}\n{callee}
+             call.l = {{ from = 'api', to = 'ledger', timeout = '2s', attempts = 3, retry_on = ['timeout'], idempotency.mode = 'none' }}"
+        ));
+        assert!(text.contains("warn RTY-01") && !text.contains("call.l.operations"), "{text}");
+    }
+}
+
+#[test]
 fn a_limit_that_only_a_default_gives_is_not_named_by_its_id() {
     for stack in ["django", "flask", "rails"] {
         let text = checked(&format!(

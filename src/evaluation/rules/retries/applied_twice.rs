@@ -1,6 +1,6 @@
 //! RTY-01: a retry can apply a write more than once.
 
-use super::{key_store, repeated, without};
+use super::{key_store, lacks_operations, repeated, without};
 use crate::evaluation::rules::prelude::*;
 
 rule!(
@@ -26,8 +26,7 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         }
         // IDM-08 reports such a call to an external service, and needs no operations for that.
         let is_external = c.callee().is_some_and(|callee| callee.is_external());
-        let lacks_operations = !c.operations().stated() && c.carried().is_empty();
-        if is_external && is_stated_as_unsafe(&c) && (is_open || lacks_operations) {
+        if is_external && is_stated_as_unsafe(&c) && (is_open || lacks_operations(&c)) {
             continue;
         }
         let stated = if is_open { vec![RetryOn::Timeout] } else { on.value.clone().unwrap_or_default() };
@@ -48,7 +47,10 @@ fn check(rule: &'static Rule, w: &System<'_>, out: &mut Out<'_>) {
         if is_left_to_steps(w, &c.at, &t) {
             continue;
         }
-        out.report(rule, &[&c.at], t, |finding| {
+        // Without an operation that writes, the author may mean a read that needs no key.
+        let may_read = is_stated_as_unsafe(&c) && lacks_operations(&c);
+        let weight = if may_read { (Severity::Warn, Waivable::Justified) } else { (Severity::Error, rule.waivable) };
+        out.report_as(weight, rule, &[&c.at], t, |finding| {
             let mut keyed = vec![
                 set(&c.at, "idempotency.mode", "keyed"),
                 set(&c.at, "idempotency.key_source", "client_intent"),

@@ -1,6 +1,6 @@
 //! RTY-10: hedged requests are unbudgeted or unsafe to repeat.
 
-use super::repeated;
+use super::{lacks_operations, repeated};
 use crate::evaluation::rules::prelude::*;
 
 rule!("RTY-10" "hedge-without-budget" Error Justified Data, "hedged requests are unbudgeted or unsafe to repeat", topic Retries, breaks [Once]);
@@ -11,6 +11,10 @@ fn check(rule: &'static Rule, c: &CallView<'_>, out: &mut Out<'_>) {
     let extra = t.take(c.hedge_max()).unwrap_or(1);
     let unlimited = matches!(t.take(c.hedge_budget()), None | Some(Or::B(_)));
     let twice = repeated(c, &mut t);
+    // Hedged requests usually read, so a missing key alone proves nothing.
+    if twice.is_some() && c.idempotency_mode().stated() && lacks_operations(c) {
+        t.take(c.operations());
+    }
     if !unlimited && twice.is_none() {
         out.unjudged(rule, std::slice::from_ref(&c.at), &t);
         return;

@@ -50,8 +50,6 @@ pub(super) fn repeated(c: &CallView<'_>, t: &mut Provenance) -> Option<Phrase> {
         t.mention(c.operations())?;
         if !c.idempotency_mode().stated() {
             t.wait_for(c.idempotency_mode().at);
-        } else if !c.operations().stated() {
-            t.take(c.operations());
         }
         t.set_threshold("the call changes data (a read has the mode \"natural\")".into());
         return Some("its writes".into());
@@ -68,6 +66,11 @@ pub(super) fn repeated(c: &CallView<'_>, t: &mut Provenance) -> Option<Phrase> {
     }
     take_harm(&harmed, c.idempotency_mode().stated(), t);
     (!harmed.is_empty()).then(|| list(&harmed))
+}
+
+/// Whether the brief does not say what a call does.
+pub(super) fn lacks_operations(c: &CallView<'_>) -> bool {
+    !c.operations().stated() && c.carried().is_empty()
 }
 
 /// Whether the callee makes a write only by calls that are stated to be idempotent by nature.
