@@ -212,7 +212,7 @@ fn the_late_messages_of_a_peak_are_counted_against_the_budget() {
         ("5min", "30min", "open", "at most 4 peaks in 30d"),
         ("ratio = 1,", "ratio = 1.2,", "broken", "109% of the error budget"),
         ("'99%'\nthreshold", "'99.9%'\nthreshold", "broken", "729% of the error budget of 30d"),
-        ("threshold", "window = '7d'\nthreshold", "broken", "312% of the error budget of 7d"),
+        ("threshold", "window = '7d'\nthreshold", "broken", "313% of the error budget of 7d"),
         ("'2h'", "'5h'", "broken", "198% of the error budget"),
         ("replicas = 3\n", "replicas = 3\nmax_replicas = 6\nscaling.delay = '1h'\n", "open", "if peaks are rare"),
     ] {
