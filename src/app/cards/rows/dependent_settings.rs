@@ -34,7 +34,7 @@ pub(super) fn chosen(d: &DatasetView<'_>, queue: Id) -> Vec<Chosen> {
     all
 }
 
-/// Stores each value as the row means it that applies after an edit.
+/// After an edit, stores each value again by the row that now applies.
 pub(super) fn keep(draft: &mut Draft, id: Id, queue: Id, chosen: &[Chosen]) -> Result<(), Error> {
     for Chosen { value, other_rows } in chosen {
         let row = {

@@ -47,7 +47,7 @@ impl Case {
             }
             (Kind::Cold, [cache]) => Some(phrase!("while {} is empty", cache.id?)),
             (Kind::Cold, _) => Some(phrase!("while the caches are empty")),
-            // It follows a multiple of the peak, from which it has to differ.
+            // "At 2 times the peak" would repeat the words for the load that reaches a limit.
             _ if self.world.is_only_overloaded() => {
                 Some(phrase!("in an overload of {} times the peak", show_short(self.world.load)))
             }
